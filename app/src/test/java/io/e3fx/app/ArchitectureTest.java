@@ -49,7 +49,7 @@ class ArchitectureTest {
             format.kubernetes:
             keys.browser: keys.tree ui
             keys.drafts: session.. ui.diff
-            keys.editor: format keys.drafts session.. ui ui.diff ui.value v2
+            keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.undo page session.. ui ui.diff
             keys.history: format keys.operations keys.tree page session.. ui ui.diff
             keys.importexport: format keys.operations keys.tree keys.undo page session.. ui ui.diff

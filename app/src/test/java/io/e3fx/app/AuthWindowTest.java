@@ -193,7 +193,6 @@ class AuthWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#connect-user"));
     }
 
-    /** Runs the Edit command instead of clicking its button, which an appearing banner could move. */
     private void edit(String text) {
         driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));

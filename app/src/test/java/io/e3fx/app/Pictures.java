@@ -262,9 +262,10 @@ class Pictures {
         dialog("write", AppCommand.WRITE);
         dialog("copy-to", AppCommand.COPY_TO);
         dialog("run-curl", RequestsTool.RUN);
-        for (String tool : List.of("requests", "changes", "tasks")) {
-            tool(tool);
-        }
+        tool("requests");
+        tool("changes");
+        fire("#changes-tasks");
+        picture("tasks");
         events();
         fire("#tools-close");
     }
@@ -317,7 +318,8 @@ class Pictures {
         run(AppCommand.COMPARE);
         picture("compare");
         run(AppCommand.COMPARE);
-        tool("drafts");
+        fire("#tool-changes");
+        picture("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);
         driver.await("the notification is shown", () -> showsText("banner.changed.title.v3"));

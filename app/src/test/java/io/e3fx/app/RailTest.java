@@ -94,7 +94,7 @@ class RailTest extends KitWindow {
     /** The connection is replaced, for example, after authentication is enabled. */
     @Test
     void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
-        driver.open("keys");
+        driver.reveal("/k10");
         double before = FxExtension.onFx(() -> bounds(".details").getWidth());
         driver.open("access");
         driver.robot()
@@ -102,6 +102,7 @@ class RailTest extends KitWindow {
                         .reopen(driver.workspace().cluster().session().access(), AccountsTool.OPEN));
         driver.requireLive(ApiVersion.V3);
         driver.open("changes");
+        driver.reveal("/k10");
         assertThat(FxExtension.onFx(() -> bounds(".details").getWidth())).isCloseTo(before, within(3.0));
     }
 

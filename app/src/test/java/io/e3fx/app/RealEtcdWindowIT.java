@@ -172,8 +172,8 @@ class RealEtcdWindowIT {
         driver.await("the quota is read", ProcessDriver.START, () -> driver.shows("Healthy"));
         driver.open("keys");
         fill();
-        driver.await("the status line", () -> driver.shows("Live \u00b7 " + ALARM));
-        assertThat(driver.count("#health-banners .banner")).isEqualTo(1);
+        driver.await("the status line", () -> driver.shows("Live, unhealthy") && driver.shows(ALARM));
+        assertThat(driver.count("#banners .banner")).isEqualTo(1);
 
         reclaim();
         driver.await("the operation stops", ProcessDriver.START, () -> driver.showsPartly("Still over quota"));

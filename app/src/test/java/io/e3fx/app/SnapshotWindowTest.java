@@ -124,11 +124,11 @@ class SnapshotWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(List.of(
                         "#page-cluster",
-                        "#allow-writing",
+                        "#read-only",
                         "#edit",
                         "#ttl-set",
                         "#expires",
-                        "#tool-drafts",
+                        "#tool-changes",
                         "#tool-requests"))
                 .noneMatch(driver::isUsable);
         assertThat(List.of("Live", "snapshot.invalid")).noneMatch(driver::showsPartly);

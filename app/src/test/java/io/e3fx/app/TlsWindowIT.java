@@ -73,9 +73,11 @@ class TlsWindowIT {
         enter(certificates);
         driver.press(KeyCode.ENTER);
         driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
-        driver.await("the mark", () -> driver.count("#lift-guard") == 1);
+        driver.await("the mark", () -> driver.count("#kubernetes-guard") == 1);
         driver.reveal("/registry/pods/default/web");
         driver.await("the value", () -> driver.value().equals("a pod"));
+        driver.tabTo("#kubernetes-guard");
+        driver.press(KeyCode.SPACE);
         driver.tabTo("#lift-guard");
         driver.press(KeyCode.SPACE);
         driver.click("#dialog-action");
@@ -125,7 +127,6 @@ class TlsWindowIT {
         driver.await("the dialog", () -> driver.hasFocus("#connect-user"));
     }
 
-    /** Runs the Edit command instead of clicking its button, which an appearing banner could move. */
     private void edit(String text) {
         driver.await("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));

@@ -373,21 +373,23 @@ class V3WindowTest extends KitWindow {
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
 
         put("/custom/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
-        driver.expect("the banner", () -> driver.count("#lift-guard") == 1);
+        driver.expect("the chip", () -> driver.count("#kubernetes-guard") == 1);
         driver.reveal("/x");
         driver.expect("the value", () -> driver.value().equals("1"));
         assertThat(driver.isUsable("#edit")).isFalse();
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Rejected.class);
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
+        driver.click("#kubernetes-guard");
         driver.click("#lift-guard");
         driver.expect("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Rejected.class);
         driver.click("#dialog-action");
         driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
+        driver.click("#guard-lifted");
         driver.click("#reinstate-guard");
-        driver.expect("the banner again", () -> driver.count("#lift-guard") == 1);
+        driver.expect("the chip again", () -> driver.count("#kubernetes-guard") == 1);
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Rejected.class);
 
         driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.RECLAIM));

@@ -111,6 +111,8 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("focusMembers", Optional.empty(), Optional.of("Alt+3"), Place.PAGE);
     public static final AppCommand FOCUS_TOOLS =
             new AppCommand("focusTools", Optional.empty(), Optional.of("Alt+4"), Place.PAGE);
+    public static final AppCommand FOCUS_BANNER =
+            new AppCommand("focusBanner", Optional.empty(), Optional.of("Alt+5"), Place.PAGE);
     public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE).asToggle();
     public static final AppCommand STOP_LOCAL = new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
     public static final AppCommand LOAD_SAMPLES = new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);

@@ -9,7 +9,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Pane;
 
 /** A bar of buttons, each of which shows one node. Unlike in a tab pane, the other nodes are not in the scene graph. */
-final class Deck {
+public final class Deck {
 
     private final Pane bar;
     private final ToggleGroup group = new ToggleGroup();
@@ -18,7 +18,7 @@ final class Deck {
     private String shown = "";
 
     /** Creates a deck that adds its buttons to {@code bar} and passes the selected node to {@code show}. */
-    Deck(Pane bar, Consumer<Node> show) {
+    public Deck(Pane bar, Consumer<Node> show) {
         this.bar = bar;
         group.selectedToggleProperty().subscribe(selected -> {
             if (selected != null && !shown.equals(selected.getUserData())) {
@@ -29,7 +29,7 @@ final class Deck {
     }
 
     /** Adds a button and its node. The first node added is shown. */
-    void add(String id, ToggleButton button, Node content) {
+    public void add(String id, ToggleButton button, Node content) {
         button.setUserData(id);
         button.setMnemonicParsing(false);
         button.setToggleGroup(group);
@@ -48,7 +48,7 @@ final class Deck {
     }
 
     /** Does nothing if there is no such ID. */
-    void show(String id) {
+    public void show(String id) {
         ToggleButton button = buttons.get(id);
         if (button != null) {
             button.setSelected(true);
@@ -61,7 +61,7 @@ final class Deck {
     }
 
     /** Focuses the selected button. */
-    void focus() {
+    public void focus() {
         if (group.getSelectedToggle() instanceof ToggleButton button) {
             button.requestFocus();
         }

@@ -206,7 +206,7 @@ public final class Drawer extends BorderPane {
         firstFocusable(pane.content()).ifPresent(Node::requestFocus);
     }
 
-    private static Optional<Node> firstFocusable(Node node) {
+    static Optional<Node> firstFocusable(Node node) {
         if (!node.isVisible() || node.isDisabled()) {
             return Optional.empty();
         }

@@ -3,9 +3,9 @@ package io.e3fx.app.page;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
-import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PopoverButton;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -16,13 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.geometry.VPos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /**
- * Shows banners on the page of a read-only or production cluster, and confirms dangerous changes. The client enforces
+ * Marks a read-only or production cluster with chips, and confirms dangerous changes. The client enforces
  * read-only mode; this class only warns early. Confined to the FX thread.
  */
 public final class Safeguard {
@@ -32,13 +34,7 @@ public final class Safeguard {
     private final ShownCluster cluster;
     private final PageContext context;
     private final PageHost host;
-    private final Label production;
-    private final Banner readOnly = new Banner();
-    private final Button allow;
-    private final Banner kubernetes = new Banner();
-    private final Button lift;
-    private final Button reinstate;
-    private final VBox marks = new VBox();
+    private final HBox chips;
     private final ReadOnlyBooleanWrapper isReadOnly = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper areKeysReadOnly = new ReadOnlyBooleanWrapper();
@@ -51,33 +47,15 @@ public final class Safeguard {
         this.cluster = cluster;
         this.context = context;
         this.host = host;
-        production = Nodes.label(text("production.mark", address), "production-mark");
-        production.setId("production-mark");
-        production.setMaxWidth(Double.MAX_VALUE);
-        allow = Nodes.button(Icon.EDIT, text("readOnly.allow"), this::allow, Styles.SMALL);
-        allow.setId("allow-writing");
-        readOnly.setId("read-only");
-        lift = Nodes.button(Icon.EDIT, text("readOnly.lift"), this::confirmLift, Styles.SMALL);
-        lift.setId("lift-guard");
-        reinstate = Nodes.button(
-                Icon.CHECK, text("readOnly.reinstate"), cluster.kubernetesGuard()::reinstate, Styles.SMALL);
-        reinstate.setId("reinstate-guard");
-        kubernetes.setId("kubernetes-guard");
+
         areKeysReadOnly.bind(isReadOnly.or(cluster.guardStateProperty().isEqualTo(KubernetesGuard.State.GUARDING)));
-        marks.getChildren().add(production);
-        if (cluster.session().access().isUnverified()) {
-            Banner unchecked = new Banner();
-            unchecked.setId("unchecked");
-            unchecked.display(Banner.Tone.WARNING, text("unchecked.title"), text("unchecked.sentence"));
-            marks.getChildren().add(unchecked);
-        }
-        Nodes.show(production, false);
-        show();
+        chips = createChips();
+        refresh();
     }
 
-    /** The safeguard banners at the top of the page. */
-    public VBox marks() {
-        return marks;
+    /** The chips for the member strip. Each opens a popover that explains it. */
+    public HBox chips() {
+        return chips;
     }
 
     /** Whether keys may not be changed: the connection is read-only, or they are Kubernetes keys. */
@@ -95,20 +73,13 @@ public final class Safeguard {
         return isProduction.getReadOnlyProperty();
     }
 
-    /** Keeps the banners up to date. */
+    /** Keeps the read-only state up to date. */
     public Subscription follow() {
-        return Subscription.combine(
-                cluster.guardStateProperty().subscribe(() -> show()),
-                cluster.statusProperty().subscribe(_ -> {
-                    if (writeRule.allowsWrites() == isReadOnly.get()) {
-                        show();
-                    }
-                }));
+        return cluster.statusProperty().subscribe(_ -> refresh());
     }
 
     public void setProduction(boolean isMarked) {
         isProduction.set(isMarked);
-        Nodes.show(production, isMarked);
     }
 
     /** Whether keys may be changed; if not, the user sees a warning. */
@@ -195,7 +166,7 @@ public final class Safeguard {
 
     private void allow() {
         writeRule.allow();
-        show();
+        refresh();
         host.toast(text("readOnly.allowed"));
     }
 
@@ -205,22 +176,54 @@ public final class Safeguard {
                 .confirm(cluster.kubernetesGuard()::lift);
     }
 
-    /** Updates the banners. The read-only banner takes precedence over the Kubernetes guard's. */
-    private void show() {
+    private void refresh() {
         isReadOnly.set(!writeRule.allowsWrites());
-        marks.getChildren().removeAll(readOnly, kubernetes);
-        KubernetesGuard.State guard = cluster.guardStateProperty().get();
-        if (writeRule.currentState() == ConnectionWriteRule.State.READ_ONLY) {
-            marks.getChildren().add(readOnly);
-            readOnly.display(Banner.Tone.INFO, text("readOnly.title"), text("readOnly.READ_ONLY"), allow);
-        } else if (guard == KubernetesGuard.State.GUARDING) {
-            marks.getChildren().add(kubernetes);
-            kubernetes.display(Banner.Tone.WARNING, text("readOnly.title"), text("readOnly.KUBERNETES"), lift);
-        } else if (guard == KubernetesGuard.State.LIFTED) {
-            marks.getChildren().add(kubernetes);
-            kubernetes.display(
-                    Banner.Tone.DANGER, text("readOnly.lifted.title"), text("readOnly.lifted.sentence"), reinstate);
-        }
+    }
+
+    /** The read-only chip takes precedence over the Kubernetes guard's. */
+    private HBox createChips() {
+        var guard = cluster.guardStateProperty();
+        Node unverified = chip("unchecked", Icon.WARNING, "unchecked.title", "unchecked.sentence");
+        Nodes.show(unverified, cluster.session().access().isUnverified());
+        Button allow = action("allow-writing", Icon.EDIT, "readOnly.allow", this::allow);
+        Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::confirmLift);
+        Button protect =
+                action("reinstate-guard", Icon.CHECK, "readOnly.reinstate", cluster.kubernetesGuard()::reinstate);
+        return Nodes.row(
+                "safeguards",
+                Nodes.shownWhen(
+                        chip("kubernetes-guard", Icon.BOOK, "readOnly.title", "readOnly.KUBERNETES", lift),
+                        isReadOnly.not().and(guard.isEqualTo(KubernetesGuard.State.GUARDING))),
+                Nodes.shownWhen(
+                        chip(
+                                "guard-lifted",
+                                Icon.WARNING,
+                                "readOnly.lifted.title",
+                                "readOnly.lifted.sentence",
+                                protect),
+                        isReadOnly.not().and(guard.isEqualTo(KubernetesGuard.State.LIFTED))),
+                Nodes.shownWhen(
+                        chip("read-only", Icon.BOOK, "readOnly.title", "readOnly.READ_ONLY", allow), isReadOnly),
+                unverified,
+                Nodes.shownWhen(
+                        chip("production-mark", Icon.ERROR, "production.mark", "production.effect"), isProduction));
+    }
+
+    private Node chip(String id, Icon icon, String title, String sentence, Node... actions) {
+        VBox content = new VBox(Nodes.paragraph(text(sentence, address)));
+        content.getChildren().addAll(actions);
+        Button chip = new PopoverButton(content, VPos.BOTTOM);
+        chip.setId(id);
+        chip.setText(text(title));
+        chip.setGraphic(icon.view());
+        chip.setAccessibleHelp(text(sentence, address));
+        return chip;
+    }
+
+    private Button action(String id, Icon icon, String name, Runnable run) {
+        Button button = Nodes.button(icon, text(name), run, Styles.SMALL);
+        button.setId(id);
+        return button;
     }
 
     private String text(String name, Object... facts) {

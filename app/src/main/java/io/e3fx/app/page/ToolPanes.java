@@ -24,7 +24,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * The places of a cluster's tab where a {@link Tool} can put its views: full pages behind the navigation rail, sections of the
- * Cluster page, panes in the drawer of the Keys page, and banners on every page. IDs are unique across all of them.
+ * Cluster page, panes in the drawer of the Keys page, and the banner slot. IDs are unique across all of them.
  * Content that is not shown is not in the scene graph, so {@code getScene() == null} means hidden.
  */
 public final class ToolPanes extends BorderPane {
@@ -36,7 +36,7 @@ public final class ToolPanes extends BorderPane {
     public static final String CLUSTER = "cluster";
 
     private final BorderPane head = new BorderPane();
-    private final VBox banners = new VBox();
+    private final Banners banners;
     private final List<PaletteAction> places = new ArrayList<>();
     private final Map<String, Consumer<String>> selectors = new HashMap<>();
     private final String paletteGroup;
@@ -58,6 +58,7 @@ public final class ToolPanes extends BorderPane {
     public ToolPanes(Region keys, double divider, boolean hasClusterPage, Texts texts) {
         getStyleClass().add("tool-panes");
         paletteGroup = texts.get("palette.page");
+        banners = new Banners(texts);
         drawer = new Drawer(keys, divider, texts);
 
         HBox tabs = new HBox();
@@ -70,12 +71,7 @@ public final class ToolPanes extends BorderPane {
         StackPane page = holder();
         BorderPane body = stack(head, page);
         pages = new Deck(rail, content -> {
-            boolean isCluster = content.equals(section);
-            head.setCenter(isCluster ? tabs : null);
-            // Killing a member shows a banner, which must not shift the member buttons under the pointer.
-            head.setBottom(null);
-            body.setBottom(isCluster ? banners : null);
-            head.setBottom(isCluster ? null : banners);
+            head.setCenter(content.equals(section) ? tabs : null);
             page.getChildren().setAll(content);
         });
         addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
@@ -132,12 +128,8 @@ public final class ToolPanes extends BorderPane {
         head.setTop(strip);
     }
 
-    /**
-     * Adds a banner to every page: below the content on the Cluster page, and above the content elsewhere. An unmanaged
-     * banner takes no space.
-     */
-    public void addBanner(Node banner) {
-        banners.getChildren().add(banner);
+    public Banners banners() {
+        return banners;
     }
 
     /** Shows a page, a section or a drawer pane. Focuses the content of a pane, or the button of a page or section. */

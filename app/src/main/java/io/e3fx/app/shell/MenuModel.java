@@ -38,7 +38,8 @@ final class MenuModel {
             AppCommand.FOCUS_TREE,
             AppCommand.FOCUS_EDITOR,
             AppCommand.FOCUS_MEMBERS,
-            AppCommand.FOCUS_TOOLS);
+            AppCommand.FOCUS_TOOLS,
+            AppCommand.FOCUS_BANNER);
 
     private final Texts texts;
     private final Consumer<AppCommand> run;
@@ -211,7 +212,8 @@ final class MenuModel {
                                 AppCommand.FOCUS_TREE,
                                 AppCommand.FOCUS_EDITOR,
                                 AppCommand.FOCUS_MEMBERS,
-                                AppCommand.FOCUS_TOOLS))));
+                                AppCommand.FOCUS_TOOLS,
+                                AppCommand.FOCUS_BANNER))));
     }
 
     private Menu clusterMenu(MenuItem keepRunning) {

@@ -2,104 +2,87 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Optional;
-import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.StackPane;
-import org.controlsfx.control.StatusBar;
 
-/** The status bar: the connection state, the member being read from, and the current revision. */
+/** The status bar: the connection state, then the tab's banner if it has one, or else the member being read from. */
 final class StatusLine {
 
     private final PageContext context;
-    private final StatusBar bar = new StatusBar();
-    private final StackPane light = new StackPane();
+    private final IconView icon = new IconView(Icon.HOME);
+    private final HBox light = Nodes.row("status-light", icon);
     private final Label word = Nodes.label("", "status-word");
     private final Label endpoint = Nodes.label("", "status-text");
-    private final Label etcdIndex = Nodes.label("", "status-text");
-    private final Label drafts = Nodes.label("", "status-text");
-    private Optional<ConnectionStatus.State> shownState = Optional.empty();
+
+    private final BorderPane slot = new BorderPane();
+    private final HBox bar = Nodes.row("status-line", light, word, endpoint, Nodes.grow(slot));
 
     StatusLine(PageContext context) {
         this.context = context;
-        bar.setText("");
-        bar.getStyleClass().add("status-line");
-        light.getStyleClass().add("status-light");
         word.setId("status-word");
-        etcdIndex.setId("status-index");
-        HBox left = new HBox(light, word, endpoint);
-        left.setAlignment(Pos.CENTER_LEFT);
-        left.getStyleClass().add("status-group");
-        HBox right = new HBox(drafts, etcdIndex);
-        right.setAlignment(Pos.CENTER_RIGHT);
-        right.getStyleClass().add("status-group");
-        bar.getLeftItems().add(left);
-        bar.getRightItems().add(right);
+        word.setMinWidth(Label.USE_PREF_SIZE);
+        Nodes.shownWhen(
+                endpoint,
+                slot.centerProperty()
+                        .flatMap(Node::visibleProperty)
+                        .map(hasBanner -> !hasBanner)
+                        .orElse(false));
     }
 
-    StatusBar bar() {
+    HBox bar() {
         return bar;
     }
 
     void show(Optional<Workspace> workspace) {
-        Texts texts = workspace.map(Workspace::texts).orElse(context.texts());
-        boolean isSnapshot = workspace.filter(Workspace::isSnapshot).isPresent();
-        Nodes.show(endpoint, workspace.isPresent() && !isSnapshot);
-        Nodes.show(light, !isSnapshot);
-        Nodes.show(etcdIndex, workspace.isPresent());
-        if (workspace.isEmpty()) {
-            light(Optional.empty());
-            word.setText(texts.get("status.none"));
-            Nodes.show(drafts, false);
-            return;
+        slot.setCenter(workspace.map(Workspace::banners).orElse(null));
+        workspace.ifPresentOrElse(this::showCluster, () -> state(Icon.HOME, "status.none"));
+    }
+
+    private void showCluster(Workspace workspace) {
+        Texts texts = workspace.texts();
+        ClusterViewModel cluster = workspace.cluster();
+        ConnectionStatus status = cluster.statusProperty().get();
+        if (workspace.isSnapshot()) {
+            state(Icon.BOOK, "status.snapshot");
+        } else {
+            switch (status.state()) {
+                case CONNECTING -> state(Icon.STARTING, "status.connecting");
+                case CATCHING_UP -> state(Icon.STARTING, "status.catchingUp");
+                case LIVE -> showLive(cluster);
+                case OUTDATED -> state(Icon.STALE, "status.outdated");
+                case STALE -> state(Icon.STALE, "status.stale", age(status));
+            }
         }
-        ConnectionStatus status = workspace.get().cluster().statusProperty().get();
-        Optional<String> problem = workspace.get().cluster().health().criticalProblem();
-        boolean isImpaired = status.state() == ConnectionStatus.State.LIVE && problem.isPresent();
-        light(Optional.of(isImpaired ? ConnectionStatus.State.OUTDATED : status.state()));
-        word.setText(
-                isSnapshot
-                        ? texts.get("status.snapshot")
-                        : switch (status.state()) {
-                            case CONNECTING -> texts.get("status.connecting");
-                            case CATCHING_UP -> texts.get("status.catchingUp");
-                            case LIVE ->
-                                problem.map(title -> texts.get("status.liveWithProblem", title))
-                                        .orElseGet(() -> texts.get("status.live"));
-                            case OUTDATED -> texts.get("status.outdated");
-                            case STALE -> texts.get("status.stale", age(status));
-                        });
-        Optional<MemberData> memberData = workspace.get().memberData();
-        endpoint.setText(memberData
-                .map(MemberData::endpoint)
-                .or(status::endpoint)
-                .filter(_ -> !isSnapshot)
-                .map(from ->
-                        texts.get("status.endpoint", workspace.get().cluster().memberName(from), from))
-                .map(text -> workspace
-                        .get()
-                        .cluster()
-                        .session()
+        endpoint.setText(status.endpoint()
+                .filter(_ -> !workspace.isSnapshot())
+                .map(from -> texts.get("status.endpoint", cluster.memberName(from), from))
+                .map(text -> cluster.session()
                         .access()
                         .ssh()
                         .map(tunnel -> texts.get("status.viaSsh", text, tunnel.host()))
                         .orElse(text))
                 .orElse(""));
-        etcdIndex.setText(texts.get(
-                "status.etcdIndex",
-                Texts.number(memberData.map(MemberData::revision).orElse(status.etcdIndex()))));
+    }
 
-        int draftCount = workspace.get().editor().draftKeys().size();
-        drafts.setText(texts.get("status.drafts", draftCount));
-        Nodes.show(drafts, draftCount > 0);
+    private void showLive(ClusterViewModel cluster) {
+        if (cluster.source().isPast()) {
+            state(Icon.HISTORY, "status.past");
+        } else if (cluster.health().criticalProblem().isPresent()) {
+            state(Icon.STALE, "status.liveWithProblem");
+        } else {
+            state(Icon.LIVE, "status.live");
+        }
     }
 
     private String age(ConnectionStatus status) {
@@ -109,27 +92,11 @@ final class StatusLine {
                 .orElse("");
     }
 
-    private void light(Optional<ConnectionStatus.State> state) {
-        if (state.equals(shownState) && !light.getChildren().isEmpty()) {
-            return;
-        }
-        shownState = state;
-        light.getStyleClass().removeAll("live", "stale", "connecting");
-        Icon icon = Icon.HOME;
-        if (state.isPresent()) {
-            icon = switch (state.get()) {
-                case CONNECTING, CATCHING_UP -> Icon.STARTING;
-                case LIVE -> Icon.LIVE;
-                case OUTDATED, STALE -> Icon.STALE;
-            };
-            light.getStyleClass()
-                    .add(
-                            switch (state.get()) {
-                                case CONNECTING, CATCHING_UP -> "connecting";
-                                case LIVE -> "live";
-                                case OUTDATED, STALE -> "stale";
-                            });
-        }
-        light.getChildren().setAll(icon.view());
+    private void state(Icon shown, String text, Object... arguments) {
+        icon.show(shown);
+        Nodes.style(light, "live", shown == Icon.LIVE);
+        Nodes.style(light, "stale", shown == Icon.STALE);
+        Nodes.style(light, "connecting", shown == Icon.STARTING);
+        word.setText(context.texts().get(text, arguments));
     }
 }

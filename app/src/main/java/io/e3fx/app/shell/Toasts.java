@@ -59,6 +59,10 @@ final class Toasts extends VBox {
     }
 
     private Notification show(String message, Icon icon, String tone, Duration time) {
+        // Each keystroke in a read-only value repeats its warning.
+        getChildren()
+                .removeIf(old -> icon == Icon.WARNING
+                        && ((Notification) old).getMessage().equals(message));
         Notification toast = new Notification(message, icon.view());
         toast.getStyleClass().addAll(tone, Styles.ELEVATED_2);
         toast.setMaxHeight(Region.USE_PREF_SIZE);

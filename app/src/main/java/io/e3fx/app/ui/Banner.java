@@ -4,17 +4,21 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Locale;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** A persistent message with action buttons at the top of a pane. Hidden while there is no message. */
+/** A persistent message with action buttons. Hidden while there is no message. */
 public final class Banner extends HBox {
 
     /** Below this width, text beside the buttons would wrap after every word. */
@@ -33,26 +37,50 @@ public final class Banner extends HBox {
     private final HBox buttons = new HBox();
     private final VBox textBox = new VBox(title, message);
 
+    private final ObjectProperty<Tone> tone = new SimpleObjectProperty<>(Tone.INFO);
+    private boolean isCompact;
+
     public Banner() {
         getStyleClass().add("banner");
         setAlignment(Pos.CENTER_LEFT);
         setAccessibleRole(AccessibleRole.TEXT);
-        for (Label label : List.of(title, message)) {
-            label.setWrapText(true);
-            label.setMinHeight(USE_PREF_SIZE);
-        }
+
         buttons.setAlignment(Pos.CENTER_RIGHT);
         buttons.getStyleClass().add("banner-buttons");
         buttons.setMinWidth(USE_PREF_SIZE);
         textBox.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(textBox, Priority.ALWAYS);
         getChildren().addAll(picture, textBox, buttons);
-        widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
+        widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(_ -> arrange());
+        setCompact(false);
         hide();
     }
 
+    /** A compact banner truncates its title and message to one line each. */
+    public void setCompact(boolean isCompactNow) {
+        isCompact = isCompactNow;
+        for (Label label : List.of(title, message)) {
+            label.setWrapText(!isCompact);
+            label.setMinHeight(isCompact ? 0 : USE_PREF_SIZE);
+            if (isCompact && label.getTooltip() == null) {
+                label.setTooltip(new Tooltip());
+                label.getTooltip().textProperty().bind(label.textProperty());
+            }
+        }
+        arrange();
+    }
+
+    public ReadOnlyObjectProperty<Tone> toneProperty() {
+        return tone;
+    }
+
+    public boolean isButtonHovered() {
+        return buttons.isHover();
+    }
+
     /** Moves the buttons below the text when the banner is narrow. */
-    private void arrange(boolean isNarrow) {
+    private void arrange() {
+        boolean isNarrow = !isCompact && getWidth() < NARROW;
         Pane place = isNarrow ? textBox : this;
         if (!place.equals(buttons.getParent())) {
             ((Pane) buttons.getParent()).getChildren().remove(buttons);
@@ -62,6 +90,7 @@ public final class Banner extends HBox {
     }
 
     public void display(Tone tone, String newTitle, String newMessage, Node... newButtons) {
+        this.tone.set(tone);
         for (Tone each : Tone.values()) {
             Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
         }
@@ -78,7 +107,7 @@ public final class Banner extends HBox {
         if (!buttons.getChildren().equals(List.of(newButtons))) {
             buttons.getChildren().setAll(newButtons);
         }
-        setAccessibleText(newTitle + " " + newMessage);
+        setAccessibleText((newTitle + "\n" + newMessage).strip());
         Nodes.show(this, true);
     }
 

@@ -2,7 +2,7 @@ package io.e3fx.app.ui;
 
 import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
-import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -13,25 +13,38 @@ import org.controlsfx.control.BreadCrumbBar;
 /** A key's path, with a link to each directory in it. */
 public final class Breadcrumb extends BreadCrumbBar<Key> {
 
+    /** A directory's name is omitted rather than shortened to less than this. */
+    private static final double MIN_NAME_WIDTH = 140;
+
+    private static final double ROOT_WIDTH = 24;
+
+    private List<Key> parts = List.of();
+    /** How many directories after the root are omitted. The first link stands for them, and opens the deepest. */
+    private int omitted;
+
     /** An empty bar that passes the full path of an activated link to {@code open}. */
     public Breadcrumb(Consumer<Key> open) {
         setFocusTraversable(false);
         setAutoNavigationEnabled(false);
         setMinWidth(0);
         setCrumbFactory(item -> link(item.getValue(), getSelectedCrumb().getValue()));
-        setOnCrumbAction(event -> open.accept(event.getSelectedCrumb().getValue()));
+        setOnCrumbAction(event -> {
+            Key part = event.getSelectedCrumb().getValue();
+            open.accept(part.isRoot() ? parts.get(omitted) : part);
+        });
     }
 
     public void show(Key path) {
-        setSelectedCrumb(buildTreeModel(
-                Stream.concat(path.ancestors().stream(), Stream.of(path)).toArray(Key[]::new)));
+        parts = Stream.concat(path.ancestors().stream(), Stream.of(path)).toList();
+        omitted = 0;
+        setSelectedCrumb(buildTreeModel(parts.toArray(Key[]::new)));
     }
 
     private static Button link(Key part, Key path) {
-        String root = path.isRoot() || path.bytes().indexOf(Key.SLASH, 0) == 0 ? "/" : "\u22EF";
         Button link = part.isRoot()
-                ? new Button(root)
+                ? new Button()
                 : new Button(part.label().replaceFirst("^/", ""), Icon.CHEVRON_RIGHT.view());
+        link.setPrefWidth(part.isRoot() ? ROOT_WIDTH : USE_COMPUTED_SIZE);
         link.getStyleClass().setAll("hyperlink", part.equals(path) ? "breadcrumb-last" : "breadcrumb-part");
         link.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         link.setAccessibleText(part.toString());
@@ -45,21 +58,39 @@ public final class Breadcrumb extends BreadCrumbBar<Key> {
                 .sum();
     }
 
-    /** Shortens the longest names until the path fits. ControlsFX's skin would draw it over the adjacent buttons. */
+    /** Omits leading directories and shortens long names until the path fits. ControlsFX's skin would overflow. */
     @Override
     protected void layoutChildren() {
-        double remaining = getWidth();
-        int count = getChildren().size();
-        for (Node link : getChildren().stream()
-                .sorted(Comparator.comparingDouble(node -> node.prefWidth(-1)))
-                .toList()) {
-            link.resize(snapSizeX(Math.min(link.prefWidth(-1), remaining / count--)), getHeight());
-            remaining -= link.getLayoutBounds().getWidth();
+        List<Node> links = getChildren();
+        if (links.isEmpty()) {
+            return;
+        }
+        int last = links.size() - 1;
+        double[] widths = new double[links.size()];
+        widths[0] = ROOT_WIDTH;
+        double free = Math.max(0, getWidth() - ROOT_WIDTH);
+        for (omitted = last; omitted > 0; omitted--) {
+            double width =
+                    Math.min(snapSizeX(links.get(omitted).prefWidth(-1)), omitted == last ? free : MIN_NAME_WIDTH);
+            if (width > free + 1) {
+                break;
+            }
+            widths[omitted] = width;
+            free -= width;
+        }
+        for (int i = last; i > omitted && free > 0; i--) {
+            double extra = Math.min(free, snapSizeX(links.get(i).prefWidth(-1)) - widths[i]);
+            widths[i] += extra;
+            free -= extra;
         }
         double x = 0;
-        for (Node link : getChildren()) {
-            link.relocate(x, 0);
-            x += link.getLayoutBounds().getWidth();
+        for (int i = 0; i <= last; i++) {
+            links.get(i).setVisible(i == 0 || i > omitted);
+            links.get(i).resizeRelocate(x, 0, widths[i], getHeight());
+            x += widths[i];
         }
+        boolean isAbsolute = last == 0 || parts.getLast().bytes().indexOf(Key.SLASH, 0) == 0;
+        ((Button) links.getFirst()).setText(omitted == 0 && isAbsolute ? "/" : "\u22EF");
+        links.getFirst().setAccessibleText(parts.get(omitted).toString());
     }
 }

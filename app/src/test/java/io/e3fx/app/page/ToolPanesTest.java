@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
-import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
@@ -38,31 +37,14 @@ class ToolPanesTest {
     }
 
     @Test
-    void bannerDoesNotMoveTheContentOfTheClusterPage(FxRobot robot) {
-        Region cards = new StackPane();
-        robot.interact(() -> {
-            panes.addClusterSection("cards", "Cards", cards);
-            panes.open("cards");
-        });
-        double top = cards.localToScene(0, 0).getY();
-        robot.interact(() -> {
-            note.setMinHeight(60);
-            panes.addBanner(note);
-            page.layout();
-        });
-        assertThat(note.getScene()).isNotNull();
-        assertThat(cards.localToScene(0, 0).getY()).isEqualTo(top);
-    }
-
-    @Test
-    void openPaneKeepsHeightAfterBannersAppearAndDisappear(FxRobot robot) {
+    void openPaneKeepsHeightAfterThePageShrinksAndGrows(FxRobot robot) {
         robot.interact(() -> panes.open("test"));
         double height = height();
         for (int i = 0; i < 3; i++) {
-            // The main area has enough spare height only for the small banner.
-            showBanner(robot, 10);
+            // The main area has enough spare height only for the small change.
+            shrink(robot, 10);
             assertThat(height()).isCloseTo(height, within(1.0));
-            showBanner(robot, 90);
+            shrink(robot, 90);
             assertThat(height()).isLessThan(height);
             robot.interact(() -> page.setTop(null));
             assertThat(height()).isCloseTo(height, within(1.0));
@@ -96,29 +78,7 @@ class ToolPanesTest {
         });
     }
 
-    @Test
-    void bannerDoesNotMoveTabsOfClusterPage(FxRobot robot) {
-        robot.interact(() -> {
-            panes.addClusterSection("section", "Section", new StackPane());
-            panes.addBanner(note);
-            panes.open("section");
-            page.applyCss();
-            page.layout();
-            Node tab = panes.lookup("#section-section");
-            double y = tab.localToScene(0, 0).getY();
-
-            note.setMinHeight(50);
-            page.layout();
-            assertThat(note.getHeight()).isEqualTo(50);
-            assertThat(tab.localToScene(0, 0).getY()).isEqualTo(y);
-
-            panes.showKeys();
-            assertThat(tab.getScene()).isNull();
-            assertThat(note.getScene()).isNotNull();
-        });
-    }
-
-    private void showBanner(FxRobot robot, double height) {
+    private void shrink(FxRobot robot, double height) {
         robot.interact(() -> {
             note.setMinHeight(height);
             page.setTop(note);

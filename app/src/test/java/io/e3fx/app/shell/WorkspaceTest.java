@@ -141,8 +141,8 @@ class WorkspaceTest {
 
     @Test
     void toolsShortcutOpensAndClosesLastPane(FxRobot robot) throws Exception {
-        // The connection fails. Wait for its banner, which changes the layout, before measuring.
-        expect(() -> workspace.lookup(".banner").isVisible());
+
+        expect(() -> workspace.banners().isVisible());
         Drawer tools = panes().drawer();
         ToggleButton inside = new ToggleButton("inside");
         double divider = tools.divider();
@@ -168,7 +168,7 @@ class WorkspaceTest {
             workspace.getScene().getWindow().setHeight(560);
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();
         });
-        expect(() -> workspace.lookup(".banner").isVisible());
+        expect(() -> workspace.banners().isVisible());
         Drawer tools = panes().drawer();
         expect(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
         expect(() -> tools.getCenter().getBoundsInParent().getMaxY()

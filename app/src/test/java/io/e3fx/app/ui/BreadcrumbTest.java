@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -49,6 +50,20 @@ class BreadcrumbTest {
                             .getBoundsInParent()
                             .getCenterX())
                     .isLessThan(WIDTH);
+        });
+    }
+
+    @Test
+    void longPathKeepsItsLastSegmentsWhole(FxRobot robot) {
+        robot.interact(() -> {
+            String parent = "/directory".repeat(20);
+            Breadcrumb bar = show(parent + "/kube-system/coredns-5d78c9869d-abcde");
+            assertThat(drawn(bar)).startsWith("\u22EF").endsWith("kube-system", "coredns-5d78c9869d-abcde");
+            long omitted = bar.getChildrenUnmodifiable().stream()
+                    .filter(link -> !link.isVisible())
+                    .count();
+            ((Button) bar.getChildrenUnmodifiable().getFirst()).fire();
+            assertThat(opened).containsExactly(Key.of("/directory".repeat((int) omitted)));
         });
     }
 

@@ -29,7 +29,7 @@ class TextsTest {
     void variantOverridesOnlyTextsItDefines() {
         Texts variant = Texts.load().variant("v3");
 
-        assertThat(variant.get("status.etcdIndex", 5)).isEqualTo("Revision 5");
+        assertThat(variant.get("members.etcdIndex", 5)).isEqualTo("Revision 5");
         assertThat(variant.get("status.live")).isEqualTo(Texts.load().get("status.live"));
     }
 

@@ -23,11 +23,16 @@ final class FindingsView extends VBox {
     }
 
     void show(List<FindingText> findings) {
-        rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
-        List<Banner> banners = findings.stream().map(this::banner).toList();
+        List<Banner> banners = banners(findings);
         if (!getChildren().equals(banners)) {
             getChildren().setAll(banners);
         }
+    }
+
+    /** Returns the banners without showing them here. */
+    List<Banner> banners(List<FindingText> findings) {
+        rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
+        return findings.stream().map(this::banner).toList();
     }
 
     private Banner banner(FindingText finding) {

@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MemberCards;
 import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
@@ -60,9 +61,16 @@ public final class OverviewTool implements Tool {
                         finding.offersReclaim()
                                 ? reclaim(commands)
                                 : button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID))));
-        page.scope().add(health.bannersProperty().subscribe(banners::show));
+
         // Hide the banners on the overview, which already lists the same findings.
-        panes.addBanner(Nodes.shownWhen(banners, overview.sceneProperty().isNull()));
+        Runnable update = () -> panes.banners()
+                .set(
+                        Banners.Source.HEALTH,
+                        banners.banners(
+                                overview.getScene() == null
+                                        ? health.bannersProperty().get()
+                                        : List.of()));
+        page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
     }
 
     private Node reclaim(CommandTable commands) {

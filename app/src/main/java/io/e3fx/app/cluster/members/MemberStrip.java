@@ -7,10 +7,12 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.icons.Icon;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -21,11 +23,12 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     /** Estimates for deciding what to omit in a narrow window. Labels that still do not fit are truncated. */
     private static final double CHIP_WIDTH = 135;
 
-    private static final double COMPACT_CHIP_WIDTH = 80;
+    private static final double COMPACT_CHIP_WIDTH = 90;
     private static final double FACTS_WIDTH = 360;
-    private static final double LEADER_WIDTH = 100;
+    private static final double MIN_CHIP_WIDTH = 60;
 
     private final MembersViewModel model;
+    private final LongSupplier watchedRevision;
     private final Runnable open;
     private final Texts texts;
     private final InstantSource clock;
@@ -40,10 +43,13 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     /**
      * Creates the strip.
      *
+     * @param watchedRevision the watch's revision, which is known even if no member can be polled; 0 if there is none
      * @param open shows the member details when a member is clicked
      */
-    public MemberStrip(MembersViewModel model, Runnable open, Texts texts, InstantSource clock) {
+    public MemberStrip(
+            MembersViewModel model, LongSupplier watchedRevision, Runnable open, Texts texts, InstantSource clock) {
         this.model = model;
+        this.watchedRevision = watchedRevision;
         this.open = open;
         this.texts = texts;
         this.clock = clock;
@@ -62,10 +68,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         double spare = getWidth() - FACTS_WIDTH;
         showChips(cards, spare < cards.size() * CHIP_WIDTH);
-        ObservedCluster cluster = model.clusterProperty().get();
-        showFacts(cluster, spare < cards.size() * COMPACT_CHIP_WIDTH);
-        // Hide the leader label if space is short, because the chips also identify the leader.
-        Nodes.show(leader, cluster.leader().isEmpty() || spare - LEADER_WIDTH >= cards.size() * CHIP_WIDTH);
+        showFacts(model.clusterProperty().get(), spare / Math.max(1, cards.size()));
     }
 
     /** Focuses the first member. */
@@ -89,24 +92,32 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                             .map(name -> new MemberChip(name, open))
                             .toList());
         }
+        boolean namesLeader = false;
         for (int i = 0; i < cards.size(); i++) {
-            ((MemberChip) chips.getChildren().get(i))
-                    .show(MemberAppearance.of(cards.get(i), texts, clock.instant()), isCompact, texts);
+            MemberAppearance appearance = MemberAppearance.of(cards.get(i), texts, clock.instant());
+            boolean isLeader = appearance.icon() == Icon.LEADER;
+            namesLeader |= isLeader;
+            ((MemberChip) chips.getChildren().get(i)).show(appearance, isCompact && !isLeader, texts);
         }
+        Nodes.show(leader, !namesLeader);
     }
 
-    private void showFacts(ObservedCluster cluster, boolean isCompact) {
+    private void showFacts(ObservedCluster cluster, double chipWidth) {
         boolean isKnown = !cluster.members().isEmpty();
         leader.setText(leader(cluster));
         quorum.setText(texts.get(
                 cluster.hasUnreachable() ? "members.reachable" : "members.quorum",
                 cluster.upCount(),
                 cluster.members().size()));
-        Nodes.show(quorum, isKnown);
+        Nodes.show(quorum, isKnown && (chipWidth >= COMPACT_CHIP_WIDTH || !cluster.hasQuorum()));
         Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
         show(term, "members.term", cluster.raftTerm());
-        show(raftIndex, "members.raftIndex", isCompact ? OptionalLong.empty() : cluster.raftIndex());
-        show(etcdIndex, "members.etcdIndex", cluster.etcdIndex());
+        show(raftIndex, "members.raftIndex", chipWidth < MIN_CHIP_WIDTH ? OptionalLong.empty() : cluster.raftIndex());
+        long watched = watchedRevision.getAsLong();
+        show(
+                etcdIndex,
+                "members.etcdIndex",
+                watched > cluster.etcdIndex().orElse(0) ? OptionalLong.of(watched) : cluster.etcdIndex());
     }
 
     private void show(Label fact, String text, OptionalLong number) {

@@ -2,6 +2,7 @@ package io.e3fx.app.connect.snapshot;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.ui.Banner;
@@ -9,7 +10,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -19,14 +19,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
-public final class SnapshotStrip extends VBox {
+public final class SnapshotStrip extends HBox {
 
     /**
      * Shows the summary.
      *
      * @param compare the command that compares keys with another tab
      */
-    public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, AppCommand compare, Texts texts) {
+    public SnapshotStrip(
+            SnapshotSummary snapshot, CommandTable commands, AppCommand compare, Banners banners, Texts texts) {
         Label file = Nodes.label(texts.get("snapshot.file", snapshot.path()), "banner-title");
         file.setId("snapshot-file");
         file.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
@@ -45,23 +46,23 @@ public final class SnapshotStrip extends VBox {
         HBox.setHgrow(words, Priority.ALWAYS);
         Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
         restore.getStyleClass().add(Styles.ACCENT);
-        HBox strip = new HBox(
-                words,
-                restore,
-                button(Icon.COPY, compare, commands, texts),
-                button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
-        strip.setAlignment(Pos.CENTER_LEFT);
-        strip.getStyleClass().add("strip");
+        getChildren()
+                .addAll(
+                        words,
+                        restore,
+                        button(Icon.COPY, compare, commands, texts),
+                        button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
+        getStyleClass().add("strip");
         Banner laterWrites = new Banner();
         laterWrites.setId("snapshot-later-writes");
         LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);
-        getChildren().addAll(strip, laterWrites);
+        banners.add(Banners.Source.SNAPSHOT, laterWrites);
         if (!snapshot.hasHash()) {
             Banner warning = new Banner();
             warning.setId("snapshot-unverified");
             warning.display(
                     Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
-            getChildren().add(warning);
+            banners.add(Banners.Source.SNAPSHOT, warning);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/** The banner above the editor, which shows conflicts, warnings and errors with the actions that resolve them. */
+/** The editor's banner, which shows conflicts, warnings and errors with the actions that resolve them. */
 final class EditorBanner {
 
     /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
@@ -47,7 +47,7 @@ final class EditorBanner {
         this.failureMessages = failureMessages;
     }
 
-    Node pane() {
+    Banner pane() {
         return banner;
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -24,7 +25,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.VBox;
 
 /**
  * The editor for one key. It is read-only until the user starts a draft, which can be compared and merged with
@@ -77,15 +77,20 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         mergeFinder.setEditable(true);
         merge.setFindBar(mergeFinder.bar());
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
-        VBox top = new VBox();
-        Nodes.fill(top, header, banner.pane());
-        setTop(top);
+        setTop(header);
         setBottom(footer);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
         subscriptions.add(model.stateProperty().subscribe(_ -> show()));
         subscriptions.add(pages.pageProperty().subscribe(_ -> show()));
+        subscriptions.watch(
+                model.stateProperty(), new TypeAhead(value, values.background().mailbox())::follow);
         subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));
+    }
+
+    /** Conflicts and errors, for the tab's banner slot. */
+    public Banner banner() {
+        return banner.pane();
     }
 
     public ValuePane value() {

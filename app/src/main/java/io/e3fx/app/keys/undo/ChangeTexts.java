@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
@@ -116,5 +117,9 @@ public final class ChangeTexts {
 
     String get(String name, Object... arguments) {
         return texts.get(name, arguments);
+    }
+
+    Controls controls(String feature) {
+        return new Controls(texts, feature);
     }
 }

@@ -1,14 +1,19 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.app.keys.editor.DraftsView;
+import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Deck;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.text.UndoableText;
 import io.e3fx.client.Bytes;
@@ -16,12 +21,17 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
 
-/** Provides undo, redo, and the Changes and Tasks panes for one cluster. Confined to the FX thread. */
+/** Provides undo, redo, and the Changes pane with its tasks and drafts. Confined to the FX thread. */
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
     public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, "Shortcut+Z", AppCommand.Place.EDIT);
@@ -34,12 +44,21 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
+    private final Consumer<Key> openTab;
+    private final BorderPane pane = new BorderPane();
+    private final VBox partNames = Nodes.column("pane-parts");
+    private final Deck parts = new Deck(partNames, pane::setCenter);
 
-    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, TasksViewModel> tasks) {
-        return Feature.live((page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of)), UNDO, REDO);
+    public static <M> Feature<M> feature(
+            Function<M, ChangesViewModel> changes,
+            Function<M, TasksViewModel> tasks,
+            Function<M, Consumer<Key>> openTab) {
+        return Feature.live(
+                (page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of), openTab.apply(of)), UNDO, REDO);
     }
 
-    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks, Consumer<Key> openTab) {
+        this.openTab = openTab;
         this.page = page;
         this.tasks = tasks;
         undo = new UndoCommands(page, changes);
@@ -56,14 +75,56 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         page.scope().add(tasksView::close);
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
-        panes.add("changes", page.text("changes.title"), Icon.HISTORY, changesView);
-        StringProperty title = panes.add("tasks", page.text("tasks.title"), Icon.CHECK, tasksView);
+        EditorViewModel editor = page.cluster().editor();
+        DraftsView drafts = new DraftsView(
+                editor,
+                openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
+                page.context().texts(),
+                page.scope());
+        pane.setLeft(partNames);
+        pane.setMinHeight(0);
+        addPart("applied", "changes.log", changesView);
+        addPart("tasks", "tasks.title", tasksView);
+        addPart("drafts", "drafts.title", drafts);
+        commands.offer(() -> Stream.of("tasks", "drafts")
+                .map(id ->
+                        new PaletteAction(page.text("palette.page"), page.text(id + ".title"), () -> show(id, panes)))
+                .toList());
+        StringProperty title = panes.add("changes", page.text("changes.title"), Icon.HISTORY, pane);
         page.scope()
-                .add(tasks.runningCountProperty()
-                        .subscribe(count -> title.set(
-                                count.intValue() == 0
-                                        ? page.text("tasks.title")
-                                        : page.text("tasks.title.running", count))));
+                .onChange(
+                        () -> showPending(title, editor.draftKeys().size()),
+                        tasks.runningCountProperty(),
+                        editor.draftKeysProperty());
+        page.scope().add(() -> {
+            if (!editor.draftKeys().isEmpty()) {
+                page.host()
+                        .toast(page.text("drafts.onClosing", editor.draftKeys().size()));
+            }
+        });
+    }
+
+    private void addPart(String id, String title, Node content) {
+        ToggleButton button = new ToggleButton(page.text(title));
+        button.setId("changes-" + id);
+        button.getStyleClass().addAll("tool-name", "flat");
+        parts.add(id, button, content);
+    }
+
+    private void show(String part, ToolPanes panes) {
+        panes.open("changes");
+        parts.show(part);
+        parts.focus();
+    }
+
+    /** A closed pane will open at what its button announces. */
+    private void showPending(StringProperty title, int drafts) {
+        int running = tasks.runningCountProperty().get();
+        title.set(page.text("changes.pending", running, drafts));
+        if (pane.getScene() == null) {
+            String idle = drafts > 0 ? "drafts" : "applied";
+            parts.show(running > 0 ? "tasks" : idle);
+        }
     }
 
     @Override
@@ -118,7 +179,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 } else {
                     // Outside the Keys page, the user probably wants to undo a change that the journal does not record.
                     // Show the journal instead of undoing an unrelated key change.
-                    panes.open("changes");
+                    show("applied", panes);
                 }
             }
         }

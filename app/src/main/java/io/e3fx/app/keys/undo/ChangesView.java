@@ -1,37 +1,29 @@
 package io.e3fx.app.keys.undo;
 
-import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Columns;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
 /** Lists the changes made in this app, newest first, with their previous values and buttons for undo and redo. */
@@ -52,8 +44,8 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     }
 
     private final Actions actions;
-    private final ChangeTexts texts;
-    private final TableView<JournalEntry> table = new TableView<>();
+
+    private final Table<JournalEntry> table;
     private final EntryPane details;
     private final EmptyState empty = new EmptyState();
     private final Button undo;
@@ -67,26 +59,35 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
      */
     public ChangesView(ChangesViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
         this.actions = actions;
-        this.texts = texts;
+
         getStyleClass().add("changes");
-        undo = button(Icon.REVERT, "changes.undo", Direction.UNDO);
-        redo = button(Icon.RESTART, "changes.redo", Direction.REDO);
+        Controls ui = texts.controls("changes");
+        undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
+        redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
         details = new EntryPane(texts, actions, comparison);
-        buildTable();
+        table = ui.<JournalEntry>table("table", "accessible")
+                .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
+                .column(
+                        "action",
+                        150,
+                        texts::action,
+                        (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
+                .column("key", 260, entry -> entry.label().subject())
+                .column("count", 75, entry -> Texts.number(entry.stepCount()))
+                .column(
+                        "index",
+                        105,
+                        entry -> Texts.number(entry.items().getLast().change().modRevision()))
+                .column("state", 110, texts::state);
         Label note = Nodes.label(texts.get("changes.remark"), "remark", "footer-text");
         note.setTooltip(new Tooltip(texts.get("changes.remark")));
-        HBox bar = new HBox(undo, redo, Nodes.spacer(), note);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-head");
+        HBox bar = Nodes.row("tool-head", undo, redo, Nodes.spacer(), note);
         ScrollPane scrolled = new ScrollPane(details);
         scrolled.setFitToWidth(true);
         scrolled.setFitToHeight(true);
         scrolled.getStyleClass().add("edge-to-edge");
-        SplitPane split = new SplitPane(table, scrolled);
-        for (Region part : List.of(table, scrolled, split, this)) {
-            part.setMinHeight(0);
-        }
-        split.setDividerPositions(0.6);
+        SplitPane split = Nodes.masterDetail(table, scrolled, 0.6);
+        setMinHeight(0);
         empty.display(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
@@ -99,39 +100,6 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     public void close() {
         subscriptions.close();
         details.close();
-    }
-
-    private Button button(Icon icon, String name, Direction direction) {
-        Button button = Nodes.button(icon, texts.get(name), () -> undoOrRedo(direction), Styles.SMALL);
-        button.setId(name.replace('.', '-'));
-        return button;
-    }
-
-    private void buildTable() {
-        table.setId("changes-table");
-        table.setAccessibleText(texts.get("changes.accessible"));
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        table.getColumns()
-                .add(column(
-                        "changes.column.time",
-                        95,
-                        entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault()))));
-        TableColumn<JournalEntry, String> action = column("changes.column.action", 150, texts::action);
-        action.setCellFactory(_ -> new ActionCell());
-        table.getColumns().add(action);
-        table.getColumns()
-                .add(column("changes.column.key", 260, entry -> entry.label().subject()));
-        table.getColumns().add(column("changes.column.count", 75, entry -> Texts.number(entry.stepCount())));
-        table.getColumns()
-                .add(column(
-                        "changes.column.index",
-                        105,
-                        entry -> Texts.number(entry.items().getLast().change().modRevision())));
-        table.getColumns().add(column("changes.column.state", 110, texts::state));
-    }
-
-    private TableColumn<JournalEntry, String> column(String name, double width, Function<JournalEntry, String> text) {
-        return Columns.text(texts.get(name), width, text);
     }
 
     /** The selection follows the newest entry unless the user has selected an older one. */
@@ -179,22 +147,6 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         } else if (press.getCode() == KeyCode.ENTER && table.equals(press.getTarget())) {
             details.openKey();
             press.consume();
-        }
-    }
-
-    /** Shows the action with its icon. */
-    private static final class ActionCell extends TableCell<JournalEntry, String> {
-        private final IconView glyph = new IconView(Icon.EDIT);
-
-        @Override
-        protected void updateItem(String text, boolean isEmpty) {
-            super.updateItem(text, isEmpty);
-            JournalEntry entry = isEmpty ? null : getTableRow().getItem();
-            setText(isEmpty ? null : text);
-            if (entry != null) {
-                glyph.show(ChangeTexts.icon(entry));
-            }
-            setGraphic(entry == null ? null : glyph);
         }
     }
 }

@@ -17,7 +17,9 @@ import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.text.Durations;
+import java.util.List;
 import java.util.Optional;
+import javafx.collections.FXCollections;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -101,9 +103,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
-        entry.ifPresentOrElse(
-                now -> items.getItems().setAll(now.items()),
-                () -> items.getItems().clear());
+        // An entry can have a very large number of items: neither copy them, nor let the list search for its selection.
+        items.getSelectionModel().clearSelection();
+        items.setItems(FXCollections.observableList(
+                entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));
         Nodes.show(items, entry.filter(now -> now.items().size() > 1).isPresent());
         items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
         showItem();

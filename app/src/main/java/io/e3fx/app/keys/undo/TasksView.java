@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.undo;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
@@ -44,9 +45,8 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         this.model = model;
         this.texts = texts;
         getStyleClass().add("tasks");
-        tasks = new ListView<>(model.tasks());
-        tasks.setId("tasks-list");
-        tasks.setAccessibleText(texts.get("tasks.accessible"));
+        Controls ui = texts.controls("tasks");
+        tasks = ui.id("list", ui.named("accessible", new ListView<>(model.tasks())));
         tasks.setCellFactory(_ -> new TaskCell());
         tasks.setOnKeyPressed(press -> {
             if (Shortcuts.isDelete(press) || press.getCode() == KeyCode.ESCAPE) {
@@ -63,12 +63,9 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         SplitPane split = new SplitPane(tasks, report);
         split.setDividerPositions(0.5);
         setMinHeight(0);
-        clear = Nodes.button(Icon.CLOSE, texts.get("tasks.clear"), model::clearFinished, Styles.SMALL);
-        clear.setId("tasks-clear");
-        HBox bar = new HBox(Nodes.spacer(), clear);
-        bar.getStyleClass().add("tool-head");
+        clear = ui.button("clear", Icon.CLOSE, model::clearFinished);
         empty.display(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
-        setTop(bar);
+        setTop(Nodes.row("tool-head", Nodes.spacer(), clear));
         setCenter(new StackPane(split, empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
         // This listener runs after the list's selection model has updated the selection to stay on the same task.

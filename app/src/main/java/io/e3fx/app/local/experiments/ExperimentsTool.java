@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.timeline.TimelineChart;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel.Phase;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
@@ -60,7 +61,7 @@ public final class ExperimentsTool implements Tool {
 
         ExperimentsView view = new ExperimentsView(experiments, texts, this::start, lanes, page.scope());
         panes.addClusterSection(ID, texts.get("title"), view);
-        panes.addBanner(banner(view, () -> panes.open(ID)));
+        panes.banners().add(Banners.Source.EXPERIMENT, banner(view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
         commands.offer(() -> Stream.of(Experiment.values())
                 .map(experiment -> new PaletteAction(texts.get("title"), texts.name(experiment), () -> {

@@ -6,18 +6,22 @@ import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorView;
 import io.e3fx.app.keys.undo.WindowChanges;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.VBox;
 
 /** The tabs of the open keys, above the selected key's value or the selected directory's table. */
 final class CenterPane extends BorderPane implements AutoCloseable {
@@ -25,6 +29,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final ClusterViewModel cluster;
     private final EditorView editor;
     private final DirectoryView directory;
+    private final BooleanProperty hasDetails = new SimpleBooleanProperty(true);
     private final Banner denial = new Banner();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -42,7 +47,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             PageContext context) {
         this.cluster = cluster;
         denial.setId("write-denied");
-        setTop(new VBox(tabs, denial));
+        setTop(tabs);
         editor = new EditorView(
                 cluster.editor(),
                 commands,
@@ -53,8 +58,15 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
     }
 
-    /** Registers the column commands of the directory table. */
-    void register(CommandTable table) {
+    /** False for a directory, unless it is a v2 directory whose TTL is counting down. */
+    ObservableValue<Boolean> hasDetailsProperty() {
+        return hasDetails;
+    }
+
+    void register(CommandTable table, Banners banners) {
+        editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
+        banners.add(Banners.Source.EDITOR, editor.banner(), sceneProperty().isNotNull());
+        banners.add(Banners.Source.PERMISSION, denial, sceneProperty().isNotNull());
         table.on(AppCommand.FIT_COLUMNS, directory::fitColumns).on(AppCommand.RESET_COLUMNS, directory::resetColumns);
     }
 
@@ -105,8 +117,10 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                         || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
             directory.show(path.orElse(Key.ROOT));
             setCenter(directory);
+            hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
         } else {
             setCenter(editor);
+            hasDetails.set(true);
         }
     }
 }

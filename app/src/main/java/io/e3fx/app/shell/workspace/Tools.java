@@ -12,7 +12,6 @@ import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.keys.tabs.DraftsTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
@@ -27,11 +26,10 @@ import java.util.Optional;
 public final class Tools {
 
     private static final List<Feature<ClusterViewModel>> ALL = List.of(
-            RequestsTool.feature(ClusterViewModel::access),
+            ChangesTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks, of -> of.tabs()::open),
             EventsTool.feature(ClusterViewModel::changes, ClusterViewModel::watched),
-            ChangesTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks),
+            RequestsTool.feature(ClusterViewModel::access),
             new Feature<>(SearchTool.COMMANDS, (_, _) -> Optional.empty()),
-            DraftsTool.feature(ClusterViewModel::tabs),
             MemberPaletteTool.feature(ClusterViewModel::members),
             OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health),
             TimelineTool.feature(ClusterViewModel::timeline),

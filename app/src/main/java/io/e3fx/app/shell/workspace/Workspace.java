@@ -16,6 +16,7 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
@@ -43,7 +44,6 @@ import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -54,8 +54,6 @@ import javafx.scene.layout.Priority;
  */
 public final class Workspace extends BorderPane implements AutoCloseable {
 
-    private static final double MIN_CENTER_WIDTH = 340;
-    private static final double MIN_DETAILS_WIDTH = 200;
     private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
 
     /** The commands of {@link AppCommand.Place#PAGE} that do not act on keys. */
@@ -64,6 +62,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             AppCommand.RECONNECT,
             AppCommand.OTHER_API,
             AppCommand.PRODUCTION,
+            AppCommand.FOCUS_BANNER,
             AppCommand.FOCUS_MEMBERS);
 
     /** The commands that act on a draft without writing it. */
@@ -81,7 +80,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final ConnectionRecovery recovery;
     private final Safeguard safeguard;
     private final WritePermissions permissions;
-    private final SplitPane split;
+    private final KeysSplit split;
     private final ToolPanes panes;
     private final List<Tool> tools;
     private final OperationCommands operations;
@@ -143,28 +142,28 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access(),
                 copyItems(),
                 context.background().mailbox());
-        membersView =
-                new MemberStrip(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
-        split = new SplitPane(treePane, center, detailsView);
-        center.setMinWidth(MIN_CENTER_WIDTH);
-        detailsView.setMinWidth(MIN_DETAILS_WIDTH);
-        split.setDividerPositions(dividers.tree(), dividers.details());
-        SplitPane.setResizableWithParent(treePane, false);
-        SplitPane.setResizableWithParent(detailsView, false);
+        membersView = new MemberStrip(
+                cluster.members(),
+                () -> cluster.statusProperty().get().etcdIndex(),
+                () -> commands.run(AppCommand.CLUSTER_PAGE),
+                texts,
+                context.clock());
+        split = new KeysSplit(treePane, center, detailsView, dividers);
         BorderPane keysPage = new BorderPane(split);
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.setStrip(cluster.session()
                 .snapshotSummary()
-                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, texts))
+                .<Node>map(
+                        snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, banners(), texts))
                 .orElseGet(this::strip));
-        panes.addBanner(stale.banner());
+        banners().add(Banners.Source.CONNECTION, stale.banner());
         tools = Tools.of(page, cluster);
         tools.forEach(tool -> tool.addTo(commands, panes));
         commands.offer(panes::paletteActions);
-        setTop(safeguard.marks());
+
         setCenter(panes);
         keyCommands.register(commands, keysPage);
-        center.register(commands);
+        center.register(commands, banners());
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);
         treePane.showDrafts(cluster.editor().draftKeysProperty());
@@ -216,10 +215,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     public Settings.Dividers dividers() {
-        double[] positions = split.getDividerPositions();
+
         return new Settings.Dividers(
-                positions[0],
-                positions[1],
+                split.getDividerPositions()[0],
+                split.detailsDivider(),
                 panes.drawer().divider(),
                 settingsStore.columnsProperty().get());
     }
@@ -227,6 +226,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** Runs the command. Returns false if this page has no action for it. */
     public boolean run(AppCommand command) {
         return commands.run(command);
+    }
+
+    /** The banner slot, which the window shows in its status line. */
+    public Banners banners() {
+        return panes.banners();
     }
 
     public CommandTable commands() {
@@ -373,6 +377,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.FOCUS_TREE, treePane::focusTree)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_MEMBERS, membersView::focus)
+                .on(AppCommand.FOCUS_BANNER, banners()::focus)
+                .enableWhen(AppCommand.FOCUS_BANNER, banners().visibleProperty())
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
     }
 
@@ -392,7 +398,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 new KeyspaceSwitch(cluster.session().access().api(), () -> commands.run(AppCommand.OTHER_API), texts);
         subscriptions.add(counts.subscribe(keyspaces::show));
         HBox.setHgrow(membersView, Priority.ALWAYS);
-        HBox strip = new HBox(keyspaces, membersView);
+        HBox strip = new HBox(keyspaces, membersView, safeguard.chips());
         strip.getStyleClass().add("strip");
         return strip;
     }

@@ -25,7 +25,9 @@ final class InputMethods implements InputMethodRequests {
     }
 
     private void changed(InputMethodEvent change) {
-        if (!view.isEditable()) {
+        boolean isEmpty =
+                change.getCommitted().isEmpty() && change.getComposed().isEmpty();
+        if (!(isEmpty ? view.isEditable() : view.requestEditing())) {
             return;
         }
         TextBuffer.State now = buffer.stateProperty().get();

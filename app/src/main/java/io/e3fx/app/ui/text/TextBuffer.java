@@ -42,6 +42,30 @@ public final class TextBuffer {
         public String selectedText() {
             return text.substring(from(), to());
         }
+
+        /** The same selection in another text; empty if the texts differ in more than whitespace up to there. */
+        public Optional<State> in(String other) {
+            return offsetIn(other, anchor)
+                    .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
+        }
+
+        private Optional<Integer> offsetIn(String other, int offset) {
+            int here = 0;
+            int there = 0;
+            while (here < offset) {
+                if (text.regionMatches(here, other, there, 1)) {
+                    here++;
+                    there++;
+                } else if (Character.isWhitespace(text.charAt(here))) {
+                    here++;
+                } else if (there < other.length() && Character.isWhitespace(other.charAt(there))) {
+                    there++;
+                } else {
+                    return Optional.empty();
+                }
+            }
+            return Optional.of(there);
+        }
     }
 
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State("", 0, 0));

@@ -29,10 +29,23 @@ final class TextKeyBindings {
     private void pressed(KeyEvent press) {
         int previousGoal = goal;
         goal = -1;
-        boolean isHandled = moves(press, previousGoal) || commands(press) || (view.isEditable() && edits(press));
+        boolean isHandled = moves(press, previousGoal)
+                || commands(press)
+                || ((startsEditing(press) ? view.requestEditing() : view.isEditable()) && edits(press));
         if (isHandled) {
             press.consume();
         }
+    }
+
+    /** In a read-only view, Tab still moves the focus, and undo belongs to the window. */
+    private static boolean startsEditing(KeyEvent press) {
+        return switch (press.getCode()) {
+            case BACK_SPACE, DELETE -> true;
+            case ENTER -> !press.isShortcutDown() && !press.isAltDown();
+            case INSERT -> press.isShiftDown();
+            case V, X -> press.isShortcutDown() && !press.isAltDown() && !press.isShiftDown();
+            default -> false;
+        };
     }
 
     private boolean moves(KeyEvent press, int previousGoal) {
@@ -257,11 +270,11 @@ final class TextKeyBindings {
         String characters = typed.getCharacter();
         boolean isCommand = typed.isControlDown() || typed.isAltDown() || typed.isMetaDown();
         boolean isThirdLevel = typed.isAltDown() && !typed.isMetaDown() && (typed.isControlDown() || IS_MAC);
-        if (!view.isEditable() || (isCommand && !isThirdLevel) || characters.isEmpty()) {
+        if ((isCommand && !isThirdLevel) || characters.isEmpty()) {
             return;
         }
         char first = characters.charAt(0);
-        if (first > 0x1F && first != 0x7F && first != KeyEvent.CHAR_UNDEFINED.charAt(0)) {
+        if (first > 0x1F && first != 0x7F && first != KeyEvent.CHAR_UNDEFINED.charAt(0) && view.requestEditing()) {
             goal = -1;
             buffer.type(characters);
             typed.consume();

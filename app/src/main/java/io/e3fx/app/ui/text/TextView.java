@@ -38,6 +38,7 @@ public final class TextView extends Region implements UndoableText {
     private FontMetrics metrics = new FontMetrics(8, 16, 20);
     private Scroll scroll = new Scroll(0, 0, 20, 1);
     private boolean isCaretWanted;
+    private Runnable onTyping = () -> {};
 
     /**
      * Creates a view of the buffer.
@@ -88,6 +89,18 @@ public final class TextView extends Region implements UndoableText {
     @Override
     public boolean isEditable() {
         return editable.get();
+    }
+
+    /** Sets what runs when the user types in the read-only view. If that makes the view editable, the input is applied. */
+    public void setOnTyping(Runnable action) {
+        onTyping = action;
+    }
+
+    boolean requestEditing() {
+        if (!isEditable()) {
+            onTyping.run();
+        }
+        return isEditable();
     }
 
     @Override

@@ -23,4 +23,7 @@ sealed interface ConversionFailure {
 
     /** The value is no longer valid base64. */
     record InvalidBase64() implements ConversionFailure {}
+
+    /** The user typed in a view that cannot be converted back to the value. */
+    record ReadOnlyView() implements ConversionFailure {}
 }

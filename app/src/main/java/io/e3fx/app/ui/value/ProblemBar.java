@@ -122,6 +122,8 @@ final class ProblemBar extends HBox implements AutoCloseable {
                         Icon.WARNING,
                         "warning",
                         texts.get("value.refused.charset", invalidText.charset().name()));
+            case ConversionFailure.ReadOnlyView _ ->
+                showMessage(Icon.WARNING, "warning", texts.get("value.refused.view"));
             case ConversionFailure.Corrupt _ ->
                 showMessage(Icon.WARNING, "warning", texts.get("value.refused.corrupt"));
             case ConversionFailure.InvalidInput _ ->

@@ -84,6 +84,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.setEditable(isEditable);
     }
 
+    /** Sets how editing is requested when the user types in the read-only value. */
+    public void setOnTyping(Runnable edit) {
+        view.setOnTyping(() -> model.startTyping(edit));
+    }
+
     public void focus() {
         view.requestFocus();
     }

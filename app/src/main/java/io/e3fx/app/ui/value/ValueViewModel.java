@@ -163,6 +163,27 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
+    /** Requests editing and keeps the cursor's place. A decoded view has no such place in the value, and says so. */
+    void startTyping(Runnable edit) {
+        Display display = state.get().display();
+        Display editable = Display.of(state.get().facts().bytes(), true);
+        TextBuffer.State shown = buffer.stateProperty().get();
+        boolean isReformatted =
+                editable == Display.AS_IS && (display == Display.FORMATTED || display == Display.MINIFIED);
+        Optional<TextBuffer.State> place = isReformatted
+                ? shown.in(value.get().text())
+                : Optional.of(shown).filter(_ -> display == editable);
+        if (place.isEmpty()) {
+            fail(new ConversionFailure.ReadOnlyView());
+            return;
+        }
+        edit.run();
+        if (mayType) {
+            showAs(editable);
+            buffer.select(place.get().anchor(), place.get().caret());
+        }
+    }
+
     /** Overrides the format; empty restores automatic detection. */
     void selectFormat(Optional<Format> format) {
         choices.selectFormat(key, format);

@@ -39,7 +39,7 @@ class MemberStripTest {
     void start(Stage shared) {
         // Resizing the shared stage would affect later tests.
         stage = new Stage();
-        view = new MemberStrip(model, opened::incrementAndGet, Texts.load(), () -> now);
+        view = new MemberStrip(model, () -> 0, opened::incrementAndGet, Texts.load(), () -> now);
         model.accept(List.of(new ObservedCluster(
                 List.of(
                         member("etcd1", ObservedMember.ObservedState.LEADER),
@@ -66,9 +66,9 @@ class MemberStripTest {
     }
 
     @Test
-    void keepsRoleInAccessibleNameWhenNarrow(FxRobot robot) throws Exception {
+    void keepsLeaderAndOutageVisibleWhenNarrow(FxRobot robot) throws Exception {
         robot.interact(() -> stage.setWidth(500));
-        assertThat(shows(robot, "Leader")).isFalse();
+        assertThat(shows(robot, "Leader")).isTrue();
         assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
         assertThat(shows(robot, "Down 0 s")).isTrue();
         assertThat(shows(robot, "Term 2")).isTrue();

@@ -24,6 +24,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -48,7 +49,7 @@ class EditorViewTest implements EditorActions {
     void start(Stage stage) {
         ValueContext values = new ValueContext(Texts.load(), background, new ValueChoices());
         view = new EditorView(model, this, values, Object::toString, own);
-        stage.setScene(new Scene(view, 700, 500));
+        stage.setScene(new Scene(new BorderPane(view, null, null, view.banner(), null), 700, 500));
         stage.show();
     }
 

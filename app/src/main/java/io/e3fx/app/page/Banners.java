@@ -1,0 +1,120 @@
+package io.e3fx.app.page;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PopoverButton;
+import io.e3fx.app.ui.Texts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.beans.Observable;
+import javafx.beans.value.ObservableValue;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import javafx.geometry.VPos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/**
+ * The one banner slot of a tab. It shows the most urgent notice; a popover has its full text and the other notices. The
+ * slot lies in the status line, whose height is fixed, so a notice never moves or covers a control.
+ */
+public final class Banners extends HBox {
+
+    /** Where a notice comes from, the most urgent first. Mere information ranks below all warnings. */
+    public enum Source {
+        EDITOR,
+        CONNECTION,
+        HEALTH,
+        SNAPSHOT,
+        EXPERIMENT,
+        PERMISSION
+    }
+
+    private record Entry(Source source, Banner banner, ObservableValue<Boolean> applies) {}
+
+    private final ObservableList<Entry> entries = FXCollections.observableArrayList(entry -> new Observable[] {
+        entry.applies(),
+        entry.banner().toneProperty(),
+        entry.banner().visibleProperty(),
+        entry.banner().accessibleTextProperty()
+    });
+    private final StackPane slot = Nodes.grow(new StackPane());
+    private final Label fullText = Nodes.paragraph("");
+    private final VBox others = Nodes.column("other-notices");
+    private final PopoverButton more = new PopoverButton(new VBox(fullText, others), VPos.TOP);
+    private final Texts texts;
+
+    Banners(Texts texts) {
+        this.texts = texts;
+        setId("banners");
+        more.setId("banners-more");
+        more.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
+        slot.setMinWidth(0);
+        slot.setPrefWidth(0);
+        getChildren().addAll(slot, more);
+        entries.subscribe(this::update);
+        slot.hoverProperty().subscribe(_ -> update());
+    }
+
+    /** Adds a banner, which competes for the slot while it has a message. */
+    public void add(Source source, Banner banner) {
+        add(source, banner, banner.visibleProperty());
+    }
+
+    /** Adds a banner that is relevant only while {@code applies} holds. */
+    public void add(Source source, Banner banner, ObservableValue<Boolean> applies) {
+        entries.add(new Entry(source, banner, applies));
+    }
+
+    /** Replaces all banners of a source. */
+    public void set(Source source, List<Banner> banners) {
+        entries.setAll(Stream.concat(
+                        entries.stream().filter(entry -> entry.source() != source),
+                        banners.stream().map(banner -> new Entry(source, banner, banner.visibleProperty())))
+                .toList());
+    }
+
+    /** Focuses the first button. */
+    public void focus() {
+        Drawer.firstFocusable(this).ifPresent(Node::requestFocus);
+    }
+
+    private void update() {
+        List<Banner> ranked = entries.stream()
+                .filter(entry -> entry.banner().isVisible() && entry.applies().getValue())
+                .sorted(Comparator.comparing((Entry entry) -> !isAimedAt(entry.banner()))
+                        .thenComparing(entry -> entry.banner().toneProperty().get() == Banner.Tone.INFO)
+                        .thenComparing(Entry::source))
+                .map(Entry::banner)
+                .toList();
+        int shown = Math.min(1, ranked.size());
+        fill(slot, ranked.subList(0, shown));
+        fill(others, ranked.subList(shown, ranked.size()));
+        Nodes.show(this, shown > 0);
+        if (ranked.isEmpty()) {
+            more.close();
+        } else {
+            fullText.setText(ranked.getFirst().getAccessibleText());
+            more.setText(texts.get("banners.more", ranked.size() - 1));
+        }
+    }
+
+    /** A banner keeps the slot while the pointer is on one of its buttons, so that a click cannot hit another's. */
+    private boolean isAimedAt(Banner banner) {
+        return slot.isHover() && slot.equals(banner.getParent()) && banner.isButtonHovered();
+    }
+
+    private void fill(Pane pane, List<Banner> banners) {
+        if (!pane.getChildren().equals(banners)) {
+            banners.forEach(banner -> banner.setCompact(pane.equals(slot)));
+            pane.getChildren().setAll(banners);
+        }
+        Nodes.show(pane, !banners.isEmpty());
+    }
+}

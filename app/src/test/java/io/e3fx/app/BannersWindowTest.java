@@ -1,0 +1,132 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.node.v3.Alarm;
+import java.time.Duration;
+import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BannersWindowTest extends KitWindow {
+
+    private static final String ALARM = "NOSPACE alarm: writes are rejected";
+
+    @BeforeEach
+    void resize() {
+        driver.robot().interact(() -> {
+            wiring.window().window().setWidth(1280);
+            wiring.window().window().setHeight(800);
+        });
+        put("/first", "old");
+    }
+
+    @Test
+    void firstKeyStaysHighDuringAnIncident() {
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.PRODUCTION));
+        raiseAlarm();
+        assertThat(List.of("#production-mark", "#read-only", ".banner")).allMatch(query -> driver.count(query) == 1);
+        assertThat(bounds("#key-tree .key-cell").stream()
+                        .mapToDouble(Bounds::getMaxY)
+                        .sorted()
+                        .limit(2))
+                .isNotEmpty()
+                .allMatch(y -> y < 260);
+        for (String fact : List.of("Leader", "Term ", "Raft index ", "Revision ")) {
+            assertThat(driver.texts())
+                    .filteredOn(text -> text.startsWith(fact))
+                    .as(fact)
+                    .hasSize(1);
+        }
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys", "changes", "timeline", "leases", "access"})
+    void bannerMovesNoButton(String page) {
+        connect();
+        driver.reveal("/first");
+        driver.open(page);
+        driver.advance(Duration.ofSeconds(2));
+        List<Bounds> buttons = bounds(".workspace .button");
+        List<Bounds> toggles = bounds(".workspace .toggle-button");
+        raiseAlarm();
+        assertThat(bounds(".workspace .button")).isNotEmpty().isEqualTo(buttons);
+        assertThat(bounds(".workspace .toggle-button")).isNotEmpty().isEqualTo(toggles);
+    }
+
+    @Test
+    void lessUrgentNoticeStaysReachableAndReturns() {
+        connect();
+        editWithConflict();
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("one banner", () -> driver.count(".banner") == 1 && driver.shows("1 more"));
+        driver.press(KeyCode.ALT, KeyCode.DIGIT5);
+        driver.tabTo("#banners-more");
+        driver.press(KeyCode.SPACE);
+        driver.expect("the other notice", () -> driver.shows(ALARM) && driver.isUsable("#reclaim-space"));
+        driver.press(KeyCode.ESCAPE);
+        driver.robot().interact(driver.workspace().editor()::revert);
+        driver.expect("the alarm", () -> driver.count(".banner") == 1 && driver.shows(ALARM));
+    }
+
+    @Test
+    void bannerIsNotReplacedUnderThePointer() {
+        connect();
+        raiseAlarm();
+        driver.robot().moveTo("#reclaim-space");
+        List<Bounds> before = bounds("#reclaim-space");
+        driver.reveal("/first");
+        driver.expect("the value", () -> driver.value().equals("old"));
+        driver.press(KeyCode.F2);
+        driver.type("x");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        driver.expect("the failed save waits", () -> driver.shows("1 more"));
+        assertThat(bounds("#reclaim-space")).isEqualTo(before);
+        driver.robot().moveTo("#page-keys");
+        driver.expect("the failed save", () -> driver.count(".banner") == 1 && !driver.shows(ALARM));
+    }
+
+    @Test
+    void readOnlyChipAllowsChangesByKeyboard() {
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.tabTo("#read-only");
+        driver.press(KeyCode.SPACE);
+        driver.tabTo("#allow-writing");
+        driver.press(KeyCode.SPACE);
+        driver.expect("no chip", () -> driver.count("#read-only") + driver.count("#allow-writing") == 0);
+        assertThat(driver.workspace().cluster().session().writeRule().allowsWrites())
+                .isTrue();
+    }
+
+    private void editWithConflict() {
+        driver.reveal("/first");
+        driver.click("#edit");
+        driver.type("x");
+        put("/first", "theirs");
+    }
+
+    private void raiseAlarm() {
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the banner", () -> driver.shows(ALARM));
+    }
+
+    private List<Bounds> bounds(String query) {
+        return FxExtension.onFx(() -> driver.robot().lookup(query).<Node>queryAll().stream()
+                .filter(Driver::isShown)
+                .map(node -> node.localToScene(node.getLayoutBounds()))
+                .toList());
+    }
+}

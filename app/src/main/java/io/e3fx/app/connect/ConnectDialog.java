@@ -144,7 +144,6 @@ public final class ConnectDialog {
     public void show(Connection connection) {
         fields.show(connection);
         dialog.show();
-        Dialogs.fit(dialog);
         fields.focus();
     }
 
@@ -179,7 +178,6 @@ public final class ConnectDialog {
         if (typed.name().isEmpty()) {
             problem.setText(texts.get("connection.nameless"));
             Nodes.show(problem, true);
-            Dialogs.fit(dialog);
             return;
         }
         close();
@@ -230,6 +228,5 @@ public final class ConnectDialog {
                             Nodes.show(problem, true);
                         },
                         () -> Nodes.show(problem, false));
-        Dialogs.fit(dialog);
     }
 }

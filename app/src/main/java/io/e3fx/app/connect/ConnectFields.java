@@ -1,6 +1,7 @@
 package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -29,7 +30,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
-import javafx.util.StringConverter;
 
 /** The input fields of a connection. The advanced fields are shown on demand. */
 final class ConnectFields extends VBox {
@@ -68,8 +68,8 @@ final class ConnectFields extends VBox {
         for (ApiVersion each : ApiVersion.values()) {
             api.getItems().add(Optional.of(each));
         }
-        api.setConverter(
-                converter(value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
+        api.setConverter(Controls.converter(
+                value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
         api.setValue(Optional.empty());
         start.setPromptText(Key.ROOT.toString());
         Key.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
@@ -312,21 +312,7 @@ final class ConnectFields extends VBox {
 
     private static <T> void choices(ComboBox<T> box, Function<T, String> word, T[] values) {
         box.getItems().setAll(values);
-        box.setConverter(converter(word));
+        box.setConverter(Controls.converter(word));
         box.setValue(values[0]);
-    }
-
-    private static <T> StringConverter<T> converter(Function<T, String> word) {
-        return new StringConverter<>() {
-            @Override
-            public String toString(T value) {
-                return value == null ? "" : word.apply(value);
-            }
-
-            @Override
-            public T fromString(String text) {
-                throw new UnsupportedOperationException(text);
-            }
-        };
     }
 }

@@ -95,7 +95,6 @@ final class RequestRunDialog extends RequestDialog {
                 notes.setText(texts.join(Stream.concat(Stream.of(use), ignored)));
             }
         }
-        fit();
     }
 
     private void prepare(RawRequest next) {
@@ -136,13 +135,11 @@ final class RequestRunDialog extends RequestDialog {
                         ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut")
                         : body);
         Nodes.show(responseBody, true);
-        fit();
     }
 
     private void showFailure(EtcdException failure) {
         action().setDisable(false);
         status.setText(page.describe(failure));
         Nodes.show(responseBody, false);
-        fit();
     }
 }

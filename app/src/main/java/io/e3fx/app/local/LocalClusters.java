@@ -162,7 +162,7 @@ public final class LocalClusters implements AutoCloseable {
      *
      * @param done receives the error, if there is one
      */
-    void setMemory(Known cluster, Optional<MemberMemory> memory, Consumer<Optional<String>> done) {
+    public void setMemory(Known cluster, Optional<MemberMemory> memory, Consumer<Optional<String>> done) {
         change(known -> known.setMemory(memory), cluster, done);
     }
 

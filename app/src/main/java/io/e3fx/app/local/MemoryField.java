@@ -8,11 +8,11 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
 /** The input for the memory of a cluster's members, with its explanation. Empty means the default. */
-final class MemoryField extends VBox {
+public final class MemoryField extends VBox {
 
     private final TextField input = new TextField();
 
-    MemoryField(Optional<MemberMemory> memory, Texts texts) {
+    public MemoryField(Optional<MemberMemory> memory, Texts texts) {
         input.setId("cluster-memory");
         input.setText(memory.map(MemberMemory::toString).orElse(""));
         input.setPromptText(texts.get("clusterMemory.default"));
@@ -23,7 +23,7 @@ final class MemoryField extends VBox {
         getStyleClass().add("field");
     }
 
-    TextField input() {
+    public TextField input() {
         return input;
     }
 
@@ -32,7 +32,7 @@ final class MemoryField extends VBox {
      *
      * @throws IllegalArgumentException if it is not a size in the permitted range
      */
-    Optional<MemberMemory> value() {
+    public Optional<MemberMemory> value() {
         return Optional.of(input.getText()).filter(text -> !text.isBlank()).map(MemberMemory::parse);
     }
 }

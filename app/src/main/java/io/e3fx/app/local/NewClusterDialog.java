@@ -115,7 +115,6 @@ public final class NewClusterDialog extends RequestDialog {
         LaterWritesBanner.show(laterWrites, result.orElseGet(LaterWrites.None::new), texts);
         if (laterWrites.isVisible() != wasWarning) {
             action().setText(texts.get(wasWarning ? "local.start" : "newCluster.startAnyway"));
-            fit();
         }
     }
 

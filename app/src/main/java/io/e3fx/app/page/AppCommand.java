@@ -60,7 +60,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("openSnapshot", Icon.DIRECTORY_OPEN, "Shortcut+Shift+O", Place.WINDOW);
     public static final AppCommand RESTORE_KEYS = new AppCommand("restoreKeys", Icon.REVERT, "Shortcut+R", Place.PAGE);
     public static final AppCommand LOCAL_COPY = new AppCommand("localCopy", Icon.START, Place.PAGE);
-    public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.PAGE);
+    public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.WINDOW);
     public static final AppCommand OPEN_IN_TAB = new AppCommand("openInTab", Place.PAGE);
     public static final AppCommand NEXT_TAB =
             new AppCommand("nextTab", Optional.empty(), Optional.of("Ctrl+Page Down"), Place.PAGE);

@@ -4,85 +4,123 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 
-/** Maps commands to actions for one scope: the window, or a cluster's page. Confined to the FX thread. */
+/**
+ * The actions of the window or of a cluster's page, and whether each can run. Menus, the palette and buttons all follow
+ * this table. A command without an action is absent. Confined to the FX thread.
+ */
 public final class CommandTable {
 
-    private final Map<AppCommand, Runnable> actions = new HashMap<>();
-    private final Map<AppCommand, BooleanProperty> checked = new HashMap<>();
-    private final Map<AppCommand, BooleanProperty> enabled = new HashMap<>();
-    private final Map<AppCommand, BooleanExpression> conditions = new HashMap<>();
-    private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
-    private Predicate<AppCommand> isPermitted = _ -> true;
+    private static final class Entry {
+        final BooleanProperty offered = new SimpleBooleanProperty();
+        final BooleanProperty enabled = new SimpleBooleanProperty();
+        final BooleanProperty checked = new SimpleBooleanProperty();
+        final List<ObservableValue<Boolean>> offerConditions = new ArrayList<>();
+        final List<ObservableValue<Boolean>> conditions = new ArrayList<>();
+        final List<ObservableValue<Optional<String>>> denials = new ArrayList<>();
+        Optional<Runnable> action = Optional.empty();
 
-    /** Sets a check that a command must pass before it runs. The check itself reports rejections to the user. */
-    public void guard(Predicate<AppCommand> check) {
-        isPermitted = check;
+        <T> void add(List<ObservableValue<T>> rules, ObservableValue<T> rule) {
+            rules.add(rule);
+            rule.subscribe(_ -> update());
+        }
+
+        void update() {
+            offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
+            enabled.set(
+                    offered.get() && denial().isEmpty() && conditions.stream().allMatch(ObservableValue::getValue));
+        }
+
+        Optional<String> denial() {
+            return denials.stream()
+                    .flatMap(reason -> reason.getValue().stream())
+                    .findFirst();
+        }
+    }
+
+    private final Map<AppCommand, Entry> entries = new HashMap<>();
+    private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
+    private Consumer<AppCommand> beforeRun = _ -> {};
+    private Consumer<String> onDenied = _ -> {};
+
+    /** Sets what happens before each action, and what reports the reason when a denied command is run. */
+    public void onRun(Consumer<AppCommand> before, Consumer<String> denied) {
+        beforeRun = before;
+        onDenied = denied;
     }
 
     /** Sets the action of a command. */
     public CommandTable on(AppCommand command, Runnable action) {
-        if (actions.putIfAbsent(command, action) != null) {
+        Entry entry = entry(command);
+        if (entry.action.isPresent()) {
             throw new IllegalArgumentException(command.name() + " already has an action");
         }
+        entry.action = Optional.of(action);
+        entry.update();
         return this;
     }
 
-    /** Runs the command's action. Returns false if this table has no action for it. */
+    /** Runs the command if it is enabled. Returns false if it is absent. */
     public boolean run(AppCommand command) {
-        Runnable action = actions.get(command);
-        if (action == null) {
-            return false;
+        Entry entry = entry(command);
+        if (entry.enabled.get()) {
+            beforeRun.accept(command);
+            entry.action.orElseThrow().run();
+        } else if (entry.offered.get()) {
+            entry.denial().ifPresent(onDenied);
         }
-        if (enabledProperty(command).get() && isPermitted.test(command)) {
-            action.run();
-        }
-        return true;
-    }
-
-    /** Removes the action of a command, and disables it. */
-    public void withdraw(AppCommand command) {
-        actions.remove(command);
-        BooleanProperty isEnabled = state(enabled, command, true);
-        isEnabled.unbind();
-        isEnabled.set(false);
-    }
-
-    /** The commands that have an action in this table. */
-    public Set<AppCommand> commands() {
-        return Set.copyOf(actions.keySet());
+        return entry.offered.get();
     }
 
     /** Sets the action of a {@linkplain AppCommand#isToggle toggle}, and the state that its check items show. */
     public CommandTable toggle(AppCommand command, ObservableValue<Boolean> isOn, Runnable action) {
-        state(checked, command, false).bind(isOn);
+        entry(command).checked.bind(isOn);
         return on(command, action);
+    }
+
+    /** Makes a command absent while this condition or an earlier one is false. */
+    public void offerWhen(AppCommand command, ObservableValue<Boolean> condition) {
+        entry(command).add(entry(command).offerConditions, condition);
     }
 
     /** Disables a command while this condition or an earlier one is false. */
     public CommandTable enableWhen(AppCommand command, ObservableValue<Boolean> condition) {
-        state(enabled, command, true)
-                .bind(conditions.merge(
-                        command, BooleanExpression.booleanExpression(condition), BooleanExpression::and));
+        entry(command).add(entry(command).conditions, condition);
         return this;
+    }
+
+    /** Disables a command while there is a reason, which is shown if the user presses its shortcut. */
+    public void denyWhen(AppCommand command, ObservableValue<Optional<String>> reason) {
+        entry(command).add(entry(command).denials, reason);
+    }
+
+    /** Disables the control whenever the command cannot run. */
+    public <N extends Node> N bind(AppCommand command, N control) {
+        control.disableProperty().bind(enabledProperty(command).not());
+        return control;
     }
 
     /** Whether a toggle is on. */
     public ReadOnlyBooleanProperty checkedProperty(AppCommand command) {
-        return state(checked, command, false);
+        return entry(command).checked;
+    }
+
+    /** Whether menus list a command. */
+    public ReadOnlyBooleanProperty offeredProperty(AppCommand command) {
+        return entry(command).offered;
     }
 
     /** Whether a command can be run now. */
     public ReadOnlyBooleanProperty enabledProperty(AppCommand command) {
-        return state(enabled, command, true);
+        return entry(command).enabled;
     }
 
     /** Adds actions to the command palette. The source is called each time the palette opens, and must not block. */
@@ -97,7 +135,7 @@ public final class CommandTable {
     }
 
     /** Created on first use, because menus are built before their commands are registered. */
-    private static BooleanProperty state(Map<AppCommand, BooleanProperty> states, AppCommand command, boolean initial) {
-        return states.computeIfAbsent(command, _ -> new SimpleBooleanProperty(initial));
+    private Entry entry(AppCommand command) {
+        return entries.computeIfAbsent(command, _ -> new Entry());
     }
 }

@@ -59,6 +59,5 @@ final class AboutDialog {
         about.getDialogPane().getStyleClass().add("request-dialog");
         about.getDialogPane().setContent(Dialogs.scrolling(words));
         about.show();
-        Dialogs.fit(about);
     }
 }

@@ -8,13 +8,14 @@ import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Tab;
@@ -34,9 +35,11 @@ final class ClusterTabs implements AutoCloseable {
 
     private final TabPane pane = new TabPane();
     private final Tab welcome;
+    private final Texts texts;
 
-    ClusterTabs(WelcomePage page, String title) {
-        welcome = new Tab(title, page);
+    ClusterTabs(WelcomePage page, Texts texts) {
+        this.texts = texts;
+        welcome = new Tab(texts.get("welcome.tab"), page);
         welcome.setGraphic(new IconView(Icon.HOME));
         welcome.setClosable(false);
         pane.getTabs().add(welcome);
@@ -97,6 +100,14 @@ final class ClusterTabs implements AutoCloseable {
         }
     }
 
+    ObservableValue<Integer> liveCountProperty() {
+        return Bindings.createObjectBinding(
+                () -> (int) all().stream()
+                        .filter(pages -> !pages.shown().isSnapshot())
+                        .count(),
+                pane.getTabs());
+    }
+
     boolean isWelcome() {
         return welcome.isSelected();
     }
@@ -114,6 +125,15 @@ final class ClusterTabs implements AutoCloseable {
     /** Runs the action when a tab is opened or closed, or another page is shown. */
     Subscription onChange(Runnable action) {
         return pane.getTabs().subscribe(action).and(workspaceProperty().subscribe((_, _) -> action.run()));
+    }
+
+    /** Marks each tab whose cluster has an alarm or an outage. */
+    void showProblems() {
+        for (Tab tab : pane.getTabs()) {
+            if (tab.getGraphic() instanceof TabMark mark) {
+                pages(tab).ifPresent(pages -> mark.show(pages.shown().cluster()));
+            }
+        }
     }
 
     void showWelcome() {
@@ -212,11 +232,10 @@ final class ClusterTabs implements AutoCloseable {
         pane.getTabs().forEach(ClusterTabs::closeContent);
     }
 
-    private static void showTotal(Tab tab) {
+    private void showTotal(Tab tab) {
         Node icon = tab.getGraphic();
         tab.contentProperty()
-                .subscribe(_ ->
-                        pages(tab).ifPresent(pages -> tab.setGraphic(Nodes.row("tab-marks", icon, pages.total()))));
+                .subscribe(_ -> pages(tab).ifPresent(pages -> tab.setGraphic(new TabMark(icon, pages.total(), texts))));
     }
 
     private void close(Tab tab) {

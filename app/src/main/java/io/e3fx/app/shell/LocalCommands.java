@@ -4,7 +4,7 @@ import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
-import io.e3fx.app.local.MemoryDialog;
+import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.shell.workspace.Workspace;
@@ -105,7 +105,17 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     @Override
     public void changeMemory(LocalClusters.Known known) {
-        new MemoryDialog(host.window(), clusters, known, texts).show();
+        MemoryField memory = new MemoryField(known.memory(), texts);
+        new Form(host.window(), Icon.CLUSTER, texts, "clusterMemory", known.name())
+                .add(memory)
+                .focusing(memory.input())
+                .submit(done -> {
+                    try {
+                        clusters.setMemory(known, memory.value(), done);
+                    } catch (IllegalArgumentException _) {
+                        done.accept(Optional.of(texts.get("clusterMemory.invalid")));
+                    }
+                });
     }
 
     @Override

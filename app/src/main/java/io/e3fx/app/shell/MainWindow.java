@@ -94,17 +94,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 () -> run(AppCommand.OPEN_SNAPSHOT),
                 line -> copy(line, context.texts().get("copied.line.CURL")),
                 context);
-        this.tabs = new ClusterTabs(welcome, context.texts().get("welcome.tab"));
+        this.tabs = new ClusterTabs(welcome, context.texts());
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),
                 theme,
                 new KeepRunningItem(shown.map(local::selected), context.texts()),
-                shown.flatMap(page -> page.map(Workspace::offeredProperty).orElse(null))
-                        .map(Optional::of)
-                        .orElse(Optional.empty()),
-                shown.map(page -> page.map(Workspace::commands).orElse(null)),
-                this::run);
+                commands,
+                shown.map(page -> page.map(Workspace::commands).orElse(null)));
         palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.texts());
         register();
         BorderPane root = new BorderPane(tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
@@ -112,6 +109,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
+        scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explain);
         SnapshotDrop.install(scene, this::openSnapshot);
         theme.applyTo(scene);
         stage.setScene(scene);
@@ -337,11 +335,16 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             action.accept(other);
         };
         switch (others.size()) {
-            case 0 -> warn(page.texts().get("copyToCluster.none"));
+            case 0 -> warn(page.texts().get("copyToCluster.none"), page.texts().get("menu.connect"), connections::add);
             case 1 -> shown.accept(others.getFirst());
             default ->
                 new OtherClusterDialog(stage, others, other -> title(other.cluster()), page.texts(), shown).show();
         }
+    }
+
+    @Override
+    public ObservableValue<Integer> liveTabCountProperty() {
+        return tabs.liveCountProperty();
     }
 
     @Override
@@ -386,6 +389,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private void showStatus() {
         workspace().ifPresentOrElse(Workspace::tick, clusters::refresh);
         statusLine.show(workspace());
+        tabs.showProblems();
     }
 
     private void register() {
@@ -402,7 +406,16 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.ZOOM_IN, () -> theme.zoom(1))
                 .on(AppCommand.ZOOM_OUT, () -> theme.zoom(-1))
                 .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.DEFAULT_ZOOM_PERCENT))
-                .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context));
+                .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context))
+                .enableWhen(AppCommand.CLOSE_TAB, tabs.workspaceProperty().map(Optional::isPresent))
+                .enableWhen(
+                        AppCommand.STOP_LOCAL,
+                        tabs.workspaceProperty()
+                                .flatMap(page -> local.selected(page).phaseProperty())
+                                .map(phase -> phase == LocalViewModel.Phase.STARTING
+                                        || phase == LocalViewModel.Phase.RUNNING))
+                .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
+                .enableWhen(AppCommand.ZOOM_OUT, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getFirst()));
     }
 
     private void run(AppCommand command) {

@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -42,21 +40,21 @@ final class MenuModel {
             AppCommand.FOCUS_BANNER);
 
     private final Texts texts;
-    private final Consumer<AppCommand> run;
+
     private final Map<AppCommand, MenuItem> items = new HashMap<>();
-    private final MenuItems factory;
+    private final MenuItems window;
+    private final MenuItems page;
     private final MenuBar bar = new MenuBar();
 
     MenuModel(
             Texts texts,
             Theme theme,
             MenuItem keepRunning,
-            ObservableValue<Optional<Set<AppCommand>>> pageCommands,
-            ObservableValue<CommandTable> pageTable,
-            Consumer<AppCommand> run) {
+            CommandTable windowTable,
+            ObservableValue<CommandTable> pageTable) {
         this.texts = texts;
-        this.run = run;
-        factory = new MenuItems(texts, pageTable, run);
+        window = new MenuItems(texts, windowTable);
+        page = new MenuItems(texts, pageTable);
         bar.setUseSystemMenuBar(true);
         bar.getMenus()
                 .addAll(
@@ -67,33 +65,8 @@ final class MenuModel {
                         clusterMenu(keepRunning),
                         keyMenu(),
                         menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
-        pageCommands.subscribe(offered -> {
-            items.forEach((command, item) -> {
-                boolean isPageCommand = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
-                item.setVisible(!isPageCommand
-                        || offered.map(all -> all.contains(command)).orElse(true));
-            });
-            bar.getMenus().forEach(MenuModel::tidy);
-        });
-    }
-
-    /** Hides empty submenus and redundant separators. Returns whether the menu still has a visible item. */
-    private static boolean tidy(Menu menu) {
-        boolean hasItems = false;
-        Optional<MenuItem> separator = Optional.empty();
-        for (MenuItem item : menu.getItems()) {
-            if (item instanceof SeparatorMenuItem) {
-                item.setVisible(false);
-                separator = hasItems ? Optional.of(item) : Optional.empty();
-            } else if (item instanceof Menu submenu) {
-                item.setVisible(tidy(submenu));
-            }
-            if (item.isVisible()) {
-                separator.ifPresent(line -> line.setVisible(true));
-                hasItems = true;
-            }
-        }
-        return hasItems;
+        Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.tidy(menu.getItems()));
+        items.values().forEach(item -> item.visibleProperty().subscribe((_, _) -> tidy.run()));
     }
 
     /**
@@ -103,18 +76,29 @@ final class MenuModel {
     void press(KeyEvent press) {
         zoom(press).ifPresent(command -> {
             press.consume();
-            run.accept(command);
+            window.run(command);
         });
         for (AppCommand command : FIRST) {
-            boolean fits = command.shortcut()
-                    .map(KeyCombination::valueOf)
-                    .filter(keys -> keys.match(press))
-                    .isPresent();
-            if (fits && isPossible(command)) {
+            if (matches(command, press) && page.run(command)) {
                 press.consume();
-                run.accept(command);
             }
         }
+    }
+
+    /** JavaFX ignores the shortcut of a disabled item. Running its command shows why it is denied. */
+    void explain(KeyEvent press) {
+        items.forEach((command, item) -> {
+            if (item.isDisable() && matches(command, press)) {
+                page.run(command);
+            }
+        });
+    }
+
+    private boolean matches(AppCommand command, KeyEvent press) {
+        return Optional.ofNullable(items.get(command))
+                .map(MenuItem::getAccelerator)
+                .filter(keys -> keys.match(press))
+                .isPresent();
     }
 
     /**
@@ -131,11 +115,6 @@ final class MenuModel {
             case DIGIT0, NUMPAD0 -> Optional.of(AppCommand.ZOOM_RESET);
             default -> Optional.empty();
         };
-    }
-
-    private boolean isPossible(AppCommand command) {
-        MenuItem item = items.get(command);
-        return item != null && !item.isDisable();
     }
 
     /** All commands in the menu bar. */
@@ -279,7 +258,7 @@ final class MenuModel {
     }
 
     private MenuItem item(AppCommand command) {
-        MenuItem item = factory.item(command);
+        MenuItem item = (command.needsCluster() ? page : window).item(command);
         command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
         items.put(command, item);
         return item;

@@ -65,6 +65,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final ConnectionsView connections;
     private final VBox recent = new VBox();
     private final VBox firstSteps = new VBox();
+    private final HBox known = new HBox();
+    private final VBox column = new VBox();
+    private final HBox hero;
+    private boolean hasConnections;
+    private boolean hasRecent;
     private final Subscriptions subscriptions = new Subscriptions();
     private LocalCard localCard;
 
@@ -103,16 +108,22 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         subscriptions.add(clusters.knownProperty().subscribe(onThisMachine::show));
         Button snapshot = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.text()), openSnapshot);
         snapshot.setId("open-snapshot");
-        VBox known = new VBox(snapshot, onThisMachine, connections, recent);
-        known.getStyleClass().add("known-clusters");
-        HBox.setHgrow(known, Priority.ALWAYS);
+        known.getChildren()
+                .setAll(
+                        Nodes.column("known-clusters", connections, recent),
+                        Nodes.column("known-clusters", onThisMachine, snapshot));
+        known.getStyleClass().add("choice-cards");
+        known.setMinHeight(USE_PREF_SIZE);
         firstSteps.getStyleClass().add("first-steps");
         subscriptions.add(clusters.defaultCluster()
                 .addressesProperty()
                 .subscribe(now -> now.stream().findFirst().ifPresent(first -> showFirstSteps(first, copy))));
-        HBox below = new HBox(known, firstSteps);
-        below.getStyleClass().add("choice-cards");
-        VBox column = new VBox(hero(), cards, below, promise);
+        hero = hero();
+        column.getChildren().setAll(hero, cards, known, firstSteps, promise);
+        subscriptions.onChange(
+                this::arrange,
+                clusters.knownProperty(),
+                clusters.defaultCluster().phaseProperty());
         column.getStyleClass().add("welcome-column");
         column.setAlignment(Pos.TOP_LEFT);
         StackPane page = new StackPane(column);
@@ -122,8 +133,23 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
+    /** Puts the known clusters first once there are any. Waits during a start, so that Cancel does not move. */
+    private void arrange() {
+        boolean hasAny =
+                hasConnections || hasRecent || !clusters.knownProperty().get().isEmpty();
+        boolean isStarting = clusters.defaultCluster().phaseProperty().get() == LocalViewModel.Phase.STARTING;
+        if (hasAny == hero.isVisible() && !isStarting) {
+            Nodes.show(hero, !hasAny);
+            column.getChildren().remove(known);
+            column.getChildren().add(hasAny ? 0 : column.getChildren().indexOf(firstSteps), known);
+        }
+    }
+
     /** Shows the cluster's startup progress until it completes or its failure is dismissed. */
     void showStart(LocalViewModel cluster) {
+        if (cards.getBoundsInParent().getMaxY() > getHeight()) {
+            setVvalue(cluster.phaseProperty().get() == LocalViewModel.Phase.STARTING ? getVmax() : 0);
+        }
         if (localCard.isFor(cluster)) {
             return;
         }
@@ -147,14 +173,16 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     void showConnections(List<Connection> saved) {
         connections.show(saved);
+        hasConnections = !saved.isEmpty();
+        arrange();
     }
 
     /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses) {
         recent.getChildren().setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
-        if (addresses.isEmpty()) {
-            recent.getChildren().add(Nodes.label(context.texts().get("recent.none"), "remark"));
-        }
+        hasRecent = !addresses.isEmpty();
+        Nodes.show(recent, hasRecent);
+        arrange();
         for (String text : addresses) {
             Button row = Nodes.button(Icon.HISTORY, text, () -> connectTo(text), Styles.FLAT, "recent-row");
             row.setAlignment(Pos.CENTER_LEFT);

@@ -2,15 +2,11 @@ package io.e3fx.app.ui;
 
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import javafx.application.Platform;
 import javafx.geometry.Pos;
-import javafx.geometry.Rectangle2D;
-import javafx.scene.Scene;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
@@ -21,13 +17,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Modality;
-import javafx.stage.Screen;
 import javafx.stage.Window;
 
 /** Creates dialogs, sizes them to their content, and keeps them on screen. */
 public final class Dialogs {
-
-    private static final double MAX_BORDER_PIXELS = 12;
 
     private Dialogs() {}
 
@@ -37,11 +30,11 @@ public final class Dialogs {
      */
     public static Dialog<ButtonType> create(Window owner) {
         Dialog<ButtonType> dialog = new Dialog<>();
+        dialog.setDialogPane(new FittedDialogPane());
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setResizable(true);
-        // The window manager reports the title bar only after the dialog is shown.
-        dialog.getDialogPane().getScene().yProperty().addListener((_, _, _) -> Platform.runLater(() -> fit(dialog)));
+        dialog.setOnShown(_ -> dialog.getDialogPane().requestLayout());
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
                 press.consume();
@@ -79,32 +72,5 @@ public final class Dialogs {
         scroll.setFitToHeight(true);
         scroll.getStyleClass().addAll("edge-to-edge", "dialog-scroll");
         return scroll;
-    }
-
-    /** Adjusts the height of an open dialog to its current content. */
-    public static void fit(Dialog<?> dialog) {
-        if (!dialog.isShowing()) {
-            return;
-        }
-        DialogPane pane = dialog.getDialogPane();
-        Window window = pane.getScene().getWindow();
-        pane.applyCss();
-        double edges = frameHeight(pane.getScene());
-        Rectangle2D screen = Screen.getScreensForRectangle(window.getX(), window.getY(), 1, 1).stream()
-                .findFirst()
-                .orElseGet(Screen::getPrimary)
-                .getVisualBounds();
-        double height = Math.min(pane.prefHeight(pane.getWidth()) + edges, screen.getHeight());
-        window.setHeight(height);
-        window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - height)));
-    }
-
-    /**
-     * Returns the combined height of the title bar and borders. After a resize, the scene's height is outdated until
-     * the window manager responds. During that time, the bottom border is assumed to be as thick as the left border.
-     */
-    private static double frameHeight(Scene scene) {
-        double bottom = scene.getWindow().getHeight() - scene.getHeight() - scene.getY();
-        return scene.getY() + (bottom >= 0 && bottom <= MAX_BORDER_PIXELS ? bottom : scene.getX());
     }
 }

@@ -44,10 +44,8 @@ public final class Form extends RequestDialog {
         return text.isEmpty() ? this : add(message(text));
     }
 
-    /** Adds content. The dialog adjusts its height when the node is shown or hidden. */
     public Form add(Node node) {
         content().getChildren().add(node);
-        node.managedProperty().subscribe((_, _) -> fit());
         return this;
     }
 

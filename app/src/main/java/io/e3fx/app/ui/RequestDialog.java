@@ -117,7 +117,6 @@ public abstract class RequestDialog {
             pane.setPrefWidth(pane.getMaxWidth());
         }
         dialog.show();
-        Dialogs.fit(dialog);
         focus(firstFocus());
     }
 
@@ -143,11 +142,6 @@ public abstract class RequestDialog {
 
     protected final void addStyleClass(String name) {
         dialog.getDialogPane().getStyleClass().add(name);
-    }
-
-    /** Resizes the dialog to its current content. */
-    protected final void fit() {
-        Dialogs.fit(dialog);
     }
 
     /** A paragraph that wraps. */
@@ -185,7 +179,6 @@ public abstract class RequestDialog {
         action.setDisable(false);
         problem.setText(message);
         Nodes.show(problem, !message.isEmpty());
-        fit();
     }
 
     /** Validates the input and sends the request, then closes the dialog or shows an error. */

@@ -9,6 +9,7 @@ import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Drawer;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
@@ -43,6 +44,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
@@ -116,15 +118,10 @@ class WorkspaceTest {
     @Test
     void everyClusterCommandHasAction() {
         MenuModel menu = new MenuModel(
-                workspace.texts(),
-                theme,
-                new MenuItem(),
-                new SimpleObjectProperty<>(Optional.empty()),
-                new SimpleObjectProperty<>(),
-                _ -> {});
+                workspace.texts(), theme, new MenuItem(), new CommandTable(), new SimpleObjectProperty<>());
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
-        needed.remove(AppCommand.CLOSE_TAB);
+
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         // These exist only for local clusters.
@@ -136,7 +133,10 @@ class WorkspaceTest {
                 AppCommand.BROWSE_REVISION,
                 AppCommand.PREVIOUS_CHANGE,
                 AppCommand.NEXT_CHANGE));
-        assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
+        assertThat(menu.commands())
+                .filteredOn(
+                        command -> workspace.commands().offeredProperty(command).get())
+                .containsExactlyInAnyOrderElementsOf(needed);
     }
 
     @Test
@@ -214,6 +214,11 @@ class WorkspaceTest {
 
         @Override
         public void startLocalCluster() {}
+
+        @Override
+        public ObservableValue<Integer> liveTabCountProperty() {
+            return new SimpleObjectProperty<>(1);
+        }
 
         @Override
         public void showOtherCluster() {}

@@ -38,6 +38,30 @@ class RequestDialogTest {
         });
     }
 
+    @Test
+    void followsItsContentAndRecoversFromLateResize(FxRobot robot) {
+        Pane content = new Pane();
+        Stage owner = FxExtension.onFx(Stage::new);
+        robot.interact(() -> {
+            owner.setScene(new Scene(new Pane(), 900, 600));
+            owner.show();
+            content.setPrefSize(400, 100);
+            new Form(owner, Icon.WARNING, Texts.load(), "detach").add(content).confirm(() -> {});
+        });
+        Stage dialog = (Stage) content.getScene().getWindow();
+        try {
+            double height = dialog.getHeight();
+            robot.interact(() -> content.setPrefHeight(300));
+            assertThat(dialog.getHeight()).isEqualTo(height + 200).isEqualTo(dialog.getMinHeight());
+            robot.interact(() -> dialog.setHeight(80));
+            assertThat(dialog.getHeight()).isEqualTo(height + 200);
+            robot.interact(() -> content.setPrefHeight(100));
+            assertThat(dialog.getHeight()).isEqualTo(height);
+        } finally {
+            robot.interact(owner::hide);
+        }
+    }
+
     private static double centre(Window window) {
         return window.getX() + window.getWidth() / 2;
     }

@@ -24,6 +24,7 @@ public final class HealthViewModel {
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
+    private Optional<String> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
 
     /** Starts with the health unknown. */
@@ -52,6 +53,21 @@ public final class HealthViewModel {
         return banners.get().stream().findFirst().map(FindingText::title);
     }
 
+    /** The most severe alarm or outage, short enough for a tab. */
+    public Optional<String> badge() {
+        return badge;
+    }
+
+    private Optional<String> badgeOf(Finding finding) {
+        if (finding instanceof Finding.AlarmActive alarm) {
+            return Optional.of(alarm.kind().name());
+        }
+        if (finding instanceof Finding.Down || finding instanceof Finding.Unresponsive) {
+            return Optional.of(texts.get(finding instanceof Finding.Down ? "badge.down" : "badge.unresponsive"));
+        }
+        return finding instanceof Finding.NoQuorum ? Optional.of(texts.get("badge.noQuorum")) : Optional.empty();
+    }
+
     /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ObservedCluster cluster, ConnectionStatus status) {
         Instant now = clock.instant();
@@ -69,6 +85,7 @@ public final class HealthViewModel {
                                         .isPresent(),
                         now)
                 .findings();
+        badge = found.stream().flatMap(finding -> badgeOf(finding).stream()).findFirst();
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
         findings.set(found.stream()
                 .map(finding -> FindingText.of(finding, now, texts))

@@ -64,6 +64,10 @@ public sealed interface EditState {
      * @param note the outcome of the last attempt to save
      */
     record Editing(KeyEntry base, Bytes draft, Theirs theirs, Note note) implements EditState {
+
+        public boolean canSave() {
+            return isChanged() && !(theirs instanceof Theirs.Removed);
+        }
         /** Whether a save would change anything. */
         public boolean isChanged() {
             return !base.value().orElse(Bytes.EMPTY).equals(draft);

@@ -182,7 +182,7 @@ final class EditTransitions {
                 && editing.isAlreadyThere()) {
             return new Viewing(now, ViewNote.UP_TO_DATE);
         }
-        return state instanceof Editing editing && editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed)
+        return state instanceof Editing editing && editing.canSave()
                 ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }

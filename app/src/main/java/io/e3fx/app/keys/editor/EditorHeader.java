@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -11,6 +10,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.binding.BooleanExpression;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -60,6 +60,9 @@ final class EditorHeader extends HBox {
         compare.setOnAction(_ -> pages.toggleDraftChange());
         edit.setId("edit");
         save.setId("save");
+        save.disableProperty()
+                .bind(model.stateProperty()
+                        .map(state -> !(state instanceof EditState.Editing editing && editing.canSave())));
         revert.setId("revert");
         delete.setId("delete");
         compare.setId("compare");
@@ -88,11 +91,6 @@ final class EditorHeader extends HBox {
         }
     }
 
-    void setReadOnly(boolean isReadOnly) {
-        edit.setDisable(isReadOnly);
-        delete.setDisable(isReadOnly);
-    }
-
     void show(EditState state, EditorPages.Page page) {
         if (!state.path().equals(shownPath)) {
             shownPath = state.path();
@@ -108,15 +106,17 @@ final class EditorHeader extends HBox {
         Nodes.show(save, (isEditing || isBusy) && !isMerging);
         Nodes.show(revert, (isEditing || isBusy) && !isMerging);
         Nodes.show(compare, (isEditing || isBusy) && !isMerging);
-        save.setDisable(!(state instanceof EditState.Editing editing && canSave(editing)));
+
         revert.setDisable(!isEditing);
         compare.setDisable(!(state instanceof EditState.Editing editing && editing.isChanged()) && !isBusy);
         compare.setSelected(page instanceof EditorPages.Page.DraftChange);
         save.setText(texts.get(isBusy ? "editor.saving" : "editor.save"));
     }
 
-    private static boolean canSave(EditState.Editing editing) {
-        return editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed);
+    void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {
+        edit.disableProperty().bind(canEdit.not());
+        save.disableProperty().bind(canSave.not());
+        delete.disableProperty().bind(canDelete.not());
     }
 
     private void delete() {

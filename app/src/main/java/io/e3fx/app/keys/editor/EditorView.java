@@ -20,6 +20,7 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -110,6 +111,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return isDisplayed(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
     }
 
+    /** Makes the header's buttons follow the page's commands. */
+    public void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {
+        header.enableWhen(canEdit, canSave, canDelete);
+    }
+
     private boolean isDisplayed(Node node) {
         return getScene() != null && node.equals(getCenter());
     }
@@ -121,11 +127,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             case Page.DraftChange _, Page.TheirChange _ -> comparison.focus();
             case Page.Merging _ -> merge.focus();
         }
-    }
-
-    /** Disables or enables the Edit and Delete buttons. */
-    public void setReadOnly(boolean isReadOnly) {
-        header.setReadOnly(isReadOnly);
     }
 
     /** Switches between the draft's diff and the value. */

@@ -97,7 +97,6 @@ abstract class PastDialog<R> extends RequestDialog {
         Nodes.show(message, !message.getText().isEmpty());
         further.setText(CoverageTexts.action(coverage, texts));
         Nodes.show(further, !isCut && !coverage.isExhaustive());
-        fit();
     }
 
     private void showProblem(EtcdException failure) {

@@ -88,7 +88,6 @@ final class DifferencesDialog extends RequestDialog {
         both.selectedProperty().subscribe((_, _) -> model.reset());
         subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
         subscriptions.add(model.selectedProperty().subscribe(_ -> showAction()));
-        subscriptions.add(comparison.managedProperty().subscribe(_ -> fit()));
         addStyleClass("differences-dialog");
         onClosed(() -> {
             subscriptions.close();

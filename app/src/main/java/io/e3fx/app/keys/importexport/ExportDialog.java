@@ -159,7 +159,6 @@ final class ExportDialog extends RequestDialog {
                 if (ready.keyCount() > 0) {
                     showError("");
                 }
-                fit();
             }
             case State.ReadFailed(EtcdException failure) -> fail(message(failure));
             case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));

@@ -102,7 +102,6 @@ final class DeleteDialog extends RequestDialog {
         action().setDisable(true);
         counting.request(actions::revision, this::countAt, failure -> {
             message.setText(uncounted(failure));
-            fit();
         });
     }
 
@@ -127,7 +126,6 @@ final class DeleteDialog extends RequestDialog {
     private void showMessage(String text, boolean isCounted) {
         message.setText(text);
         action().setDisable(!isCounted && revision.isPresent());
-        fit();
     }
 
     private String uncounted(EtcdException failure) {

@@ -243,7 +243,6 @@ final class TransferDialog extends RequestDialog {
             action().setText(actionText(tally));
             setDestructive(tally.isDestructive());
         });
-        fit();
         focus(action());
     }
 

@@ -225,7 +225,6 @@ final class WriteDialog extends RequestDialog {
             case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
-        fit();
     }
 
     /** Describes the response, and updates the index field for the next conditional write. */

@@ -17,7 +17,6 @@ import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
@@ -119,10 +118,6 @@ public final class SearchTool {
     /** The control of the results that takes the focus. */
     public ListView<Hit> list() {
         return view.list();
-    }
-
-    public void setDenied(Set<AppCommand> denied) {
-        view.setDenied(denied);
     }
 
     /** Starts a new search as if the text had been typed. */

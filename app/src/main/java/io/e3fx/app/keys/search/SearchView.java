@@ -24,8 +24,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -52,7 +50,7 @@ final class SearchView extends BorderPane {
     private final Consumer<Hit> open;
     private final ListView<Hit> list = new ListView<>();
     private final MultipleSelectionModel<Hit> selection = list.getSelectionModel();
-    private final ObjectProperty<Set<AppCommand>> denied = new SimpleObjectProperty<>(Set.of());
+
     private boolean isUpdating;
 
     SearchView(
@@ -111,10 +109,6 @@ final class SearchView extends BorderPane {
 
     ListView<Hit> list() {
         return list;
-    }
-
-    void setDenied(Set<AppCommand> now) {
-        denied.set(now);
     }
 
     /** Selects only this hit, and focuses the list. */
@@ -201,10 +195,8 @@ final class SearchView extends BorderPane {
         page.scope()
                 .onChange(
                         () -> button.setDisable(selection.getSelectedItem() == null
-                                || denied.get().contains(needed)
                                 || !commands.enabledProperty(needed).get()),
                         selection.selectedItemProperty(),
-                        denied,
                         commands.enabledProperty(needed));
         return button;
     }

@@ -43,8 +43,7 @@ final class KeyNavigation {
         Button button = Nodes.iconButton(
                 command.icon().orElseThrow(), texts.get(command.text()), () -> table.run(command), Styles.SMALL);
         button.setId("go-" + command.name());
-        button.disableProperty().bind(table.enabledProperty(command).not());
-        return button;
+        return table.bind(command, button);
     }
 
     private void move(int steps) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.settings;
 
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
@@ -10,13 +11,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
-import javafx.util.StringConverter;
 
 /** Edits the preferences. Each change is saved at once. */
 public final class PreferencesDialog {
@@ -27,6 +28,8 @@ public final class PreferencesDialog {
         Dialog<ButtonType> dialog = Dialogs.create(owner);
         dialog.setTitle(texts.get("preferences.title"));
         dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
+        // A button with a uniform size would not grow with the zoom.
+        ButtonBar.setButtonUniformSize(dialog.getDialogPane().lookupButton(ButtonType.CLOSE), false);
         ChoiceBox<Settings.Appearance> appearance =
                 choice("appearance", List.of(Settings.Appearance.values()), value -> texts.get("appearance." + value));
         appearance.valueProperty().bindBidirectional(theme.appearanceProperty());
@@ -57,7 +60,6 @@ public final class PreferencesDialog {
         dialog.getDialogPane().getStyleClass().add("request-dialog");
         dialog.getDialogPane().setContent(Dialogs.scrolling(content));
         dialog.show();
-        Dialogs.fit(dialog);
     }
 
     private static VBox field(String name, Node input, Texts texts) {
@@ -71,17 +73,7 @@ public final class PreferencesDialog {
         choice.setId("preferences-" + name);
         choice.getItems().setAll(values);
         choice.setMaxWidth(Double.MAX_VALUE);
-        choice.setConverter(new StringConverter<>() {
-            @Override
-            public String toString(T value) {
-                return value == null ? "" : text.apply(value);
-            }
-
-            @Override
-            public T fromString(String typed) {
-                throw new UnsupportedOperationException("not editable");
-            }
-        });
+        choice.setConverter(Controls.converter(text));
         return choice;
     }
 }

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Screens;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +17,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 
@@ -187,6 +189,18 @@ public final class SettingsStore {
                     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
                     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
                 });
+        // The window manager adds and reports the frame only after the window is shown.
+        stage.sceneProperty()
+                .flatMap(Scene::yProperty)
+                .subscribe((_, _) -> background.mailbox().post(() -> {
+                    boolean spansScreens = Screen.getScreensForRectangle(
+                                            stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight())
+                                    .size()
+                            > 1;
+                    if (!stage.isMaximized() && !stage.isFullScreen() && !(bounds.isPresent() && spansScreens)) {
+                        Screens.keepInside(stage);
+                    }
+                }));
     }
 
     private static boolean isOnScreen(Settings.Bounds bounds) {

@@ -27,7 +27,7 @@ public final class Theme implements AutoCloseable {
     public static final int DEFAULT_ZOOM_PERCENT = 100;
 
     /** The available zoom levels in percent, ascending. */
-    static final List<Integer> ZOOMS = List.of(80, 90, DEFAULT_ZOOM_PERCENT, 110, 125, 150, 175, 200);
+    public static final List<Integer> ZOOMS = List.of(80, 90, DEFAULT_ZOOM_PERCENT, 110, 125, 150, 175, 200);
 
     /** Matches pixel lengths in a style sheet, except 1px hairlines, which are not scaled. */
     private static final Pattern LENGTH = Pattern.compile("(?<![\\w.])(?!1px)(\\d+)px");

@@ -15,9 +15,9 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;
-import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -67,24 +67,26 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
         banners.add(Banners.Source.EDITOR, editor.banner(), sceneProperty().isNotNull());
         banners.add(Banners.Source.PERMISSION, denial, sceneProperty().isNotNull());
-        table.on(AppCommand.FIT_COLUMNS, directory::fitColumns).on(AppCommand.RESET_COLUMNS, directory::resetColumns);
+
+        table.on(AppCommand.FIT_COLUMNS, directory::fitColumns)
+                .on(AppCommand.RESET_COLUMNS, directory::resetColumns)
+                .enableWhen(AppCommand.FIT_COLUMNS, centerProperty().isEqualTo(directory))
+                .enableWhen(AppCommand.RESET_COLUMNS, centerProperty().isEqualTo(directory));
+        ReadOnlyBooleanProperty canCreate = table.enabledProperty(AppCommand.NEW_KEY);
+        ReadOnlyBooleanProperty canDelete = table.enabledProperty(AppCommand.DELETE);
+        editor.enableWhen(table.enabledProperty(AppCommand.EDIT), table.enabledProperty(AppCommand.SAVE), canDelete);
+        subscriptions.onChange(() -> directory.setDenied(!canCreate.get(), !canDelete.get()), canCreate, canDelete);
+    }
+
+    /** Shows why the user's roles do not allow changes here. */
+    void showDenial(Optional<String> reason) {
+        reason.ifPresentOrElse(text -> denial.display(Banner.Tone.INFO, text, ""), denial::hide);
     }
 
     /** Starts editing the selected key. */
     void edit() {
         cluster.editor().edit();
         editor.focus();
-    }
-
-    /** Disables or enables editing and deleting keys. */
-    void setReadOnly(boolean isReadOnly) {
-        editor.setReadOnly(isReadOnly);
-    }
-
-    /** Disables the commands that the user's roles rule out, and shows the reason. */
-    void showDenied(Set<AppCommand> denied, Optional<String> reason) {
-        directory.setDenied(denied.contains(AppCommand.NEW_KEY), denied.contains(AppCommand.DELETE));
-        reason.ifPresentOrElse(text -> denial.display(Banner.Tone.INFO, text, ""), denial::hide);
     }
 
     /** Toggles between the value and the diff of its draft. */

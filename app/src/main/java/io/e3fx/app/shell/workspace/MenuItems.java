@@ -7,11 +7,12 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
@@ -20,22 +21,20 @@ public final class MenuItems {
 
     private final Texts texts;
     private final ObservableValue<CommandTable> table;
-    private final Consumer<AppCommand> run;
 
     /**
      * Creates items for whichever page is shown.
      *
      * @param table the commands of that page; holds null if there is none
      */
-    public MenuItems(Texts texts, ObservableValue<CommandTable> table, Consumer<AppCommand> run) {
+    public MenuItems(Texts texts, ObservableValue<CommandTable> table) {
         this.texts = texts;
         this.table = table;
-        this.run = run;
     }
 
     /** Items for the commands of one page. */
-    MenuItems(Texts texts, CommandTable table) {
-        this(texts, new SimpleObjectProperty<>(table), table::run);
+    public MenuItems(Texts texts, CommandTable table) {
+        this(texts, new SimpleObjectProperty<>(table));
     }
 
     /** Creates an item without an accelerator, because only one item per window may register a given accelerator. */
@@ -44,15 +43,23 @@ public final class MenuItems {
         item.setText(texts.get(command.text()));
         item.setMnemonicParsing(false);
         table.flatMap(commands -> commands.enabledProperty(command))
-                .orElse(!command.needsCluster())
+                .orElse(false)
                 .subscribe(isEnabled -> item.setDisable(!isEnabled));
+        table.flatMap(commands -> commands.offeredProperty(command))
+                .orElse(true)
+                .subscribe(item::setVisible);
         return item;
+    }
+
+    /** Runs a command of the current table. Returns false if it is absent. */
+    public boolean run(AppCommand command) {
+        return table.getValue() != null && table.getValue().run(command);
     }
 
     private MenuItem plainItem(AppCommand command) {
         MenuItem item = new MenuItem();
         command.icon().ifPresent(icon -> item.setGraphic(new IconView(icon)));
-        item.setOnAction(_ -> run.accept(command));
+        item.setOnAction(_ -> run(command));
         return item;
     }
 
@@ -64,7 +71,7 @@ public final class MenuItems {
         item.setOnAction(_ -> {
             // JavaFX has flipped the check mark already, but the command may be rejected.
             item.setSelected(isOn.getValue());
-            run.accept(command);
+            run(command);
         });
         return item;
     }
@@ -86,5 +93,24 @@ public final class MenuItems {
             all.addAll(group);
         }
         return all;
+    }
+
+    /** Hides empty submenus and redundant separators. Returns whether the menu still has a visible item. */
+    public static boolean tidy(List<MenuItem> items) {
+        boolean hasItems = false;
+        Optional<MenuItem> separator = Optional.empty();
+        for (MenuItem item : items) {
+            if (item instanceof SeparatorMenuItem) {
+                item.setVisible(false);
+                separator = hasItems ? Optional.of(item) : Optional.empty();
+            } else if (item instanceof Menu submenu) {
+                item.setVisible(tidy(submenu.getItems()));
+            }
+            if (item.isVisible()) {
+                separator.ifPresent(line -> line.setVisible(true));
+                hasItems = true;
+            }
+        }
+        return hasItems;
     }
 }

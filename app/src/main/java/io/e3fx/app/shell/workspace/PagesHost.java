@@ -4,12 +4,16 @@ import io.e3fx.app.page.PageHost;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 
 /** A page host that also gives access to other keyspaces and clusters. Confined to the FX thread. */
 public interface PagesHost extends PageHost {
 
     /** Reopens the selected tab on the cluster that now responds at its endpoints. */
     void showOtherCluster();
+
+    /** The number of tabs that show a cluster and not a snapshot. */
+    ObservableValue<Integer> liveTabCountProperty();
 
     /** Starts the local cluster of the selected tab. */
     void startLocalCluster();

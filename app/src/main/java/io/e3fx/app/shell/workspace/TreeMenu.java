@@ -9,15 +9,11 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Menu;
@@ -49,10 +45,7 @@ final class TreeMenu {
     private final MenuItem paste;
     private final MenuItem openAll;
     private final MenuItem closeAll;
-    private final MenuItem edit;
-    private final MenuItem copyValue;
-    private final Map<AppCommand, MenuItem> items = new HashMap<>();
-    private Set<AppCommand> denied = Set.of();
+    private final MenuItem cut;
 
     TreeMenu(
             KeyTreeView tree,
@@ -70,10 +63,12 @@ final class TreeMenu {
         paste = item("tree.menu.paste", PASTE, clipboard::paste);
         openAll = item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded));
         closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
-        edit = item(AppCommand.EDIT);
-        copyValue = item(AppCommand.COPY_VALUE);
-        popup = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
-        popup.setOnShowing(_ -> update());
+        cut = item("tree.menu.cut", CUT, clipboard::cut);
+        popup = session.isSnapshot() ? snapshotMenu() : clusterMenu();
+        popup.setOnShowing(_ -> {
+            update();
+            MenuItems.tidy(popup.getItems());
+        });
         tree.setMenu(popup);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
@@ -93,9 +88,7 @@ final class TreeMenu {
         });
     }
 
-    private ContextMenu menu(boolean hasDirectories) {
-        MenuItem newDirectory = item(AppCommand.NEW_DIRECTORY);
-        newDirectory.setVisible(hasDirectories);
+    private ContextMenu clusterMenu() {
         MenuItem delete = item(AppCommand.DELETE);
         delete.setAccelerator(Shortcuts.DELETE);
         ContextMenu menu = new ContextMenu();
@@ -103,17 +96,17 @@ final class TreeMenu {
                 .addAll(
                         open,
                         item(AppCommand.OPEN_IN_TAB),
-                        edit,
+                        item(AppCommand.EDIT),
                         new SeparatorMenuItem(),
                         menu("tree.menu.find", items(AppCommand.Place.FIND)),
                         menu(
                                 "tree.menu.new",
                                 item(AppCommand.NEW_KEY),
-                                newDirectory,
+                                item(AppCommand.NEW_DIRECTORY),
                                 item(AppCommand.NEW_IN_ORDER),
                                 item(AppCommand.FILES)),
                         new SeparatorMenuItem(),
-                        item("tree.menu.cut", CUT, clipboard::cut),
+                        cut,
                         item("tree.menu.copy", COPY, clipboard::copy),
                         paste,
                         copyAs(),
@@ -139,7 +132,7 @@ final class TreeMenu {
                 item(ImportExportTool.EXPORT),
                 new SeparatorMenuItem(),
                 item(AppCommand.COPY_PATH),
-                copyValue,
+                item(AppCommand.COPY_VALUE),
                 new SeparatorMenuItem(),
                 item(AppCommand.HISTORY),
                 item(AppCommand.DELETED),
@@ -157,7 +150,7 @@ final class TreeMenu {
                         new SeparatorMenuItem(),
                         item(AppCommand.COPY_PATH),
                         item("tree.menu.copyName", clipboard::copyNames),
-                        copyValue);
+                        item(AppCommand.COPY_VALUE));
         return copyAs;
     }
 
@@ -188,21 +181,14 @@ final class TreeMenu {
         return more;
     }
 
-    /** Disables these commands the next time the menu opens. */
-    void setDenied(Set<AppCommand> commands) {
-        denied = commands;
-    }
-
     private void update() {
-        items.forEach((command, item) -> item.setDisable(denied.contains(command)
-                || !commands.commands().contains(command)
-                || !commands.enabledProperty(command).get()));
+        cut.setDisable(!commands.enabledProperty(AppCommand.MOVE_TO).get());
         boolean isDirectory = selectedDirectory().isPresent();
-        edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
-        copyValue.setDisable(isDirectory);
+
         openAll.setDisable(!isDirectory);
         closeAll.setDisable(!isDirectory);
-        paste.setDisable(clipboard.isEmpty());
+        paste.setDisable(clipboard.isEmpty()
+                || !commands.enabledProperty(AppCommand.NEW_KEY).get());
     }
 
     private void pressed(KeyEvent press) {
@@ -244,7 +230,7 @@ final class TreeMenu {
     private MenuItem item(AppCommand command) {
         MenuItem item = factory.item(command);
         command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
-        items.put(command, item);
+
         return item;
     }
 

@@ -49,8 +49,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final KeyTreeView tree;
     private final SearchTool search;
     private final EmptyState empty = new EmptyState();
-    private final TreeMenu menu;
-    private final Button newKey;
+
     private final Button firstKey;
     private final Label selectionCount = Nodes.paragraph("", "tree-chosen");
     private final Button showOther;
@@ -74,10 +73,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
-        menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
+        TreeMenu menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
         menu.attachTo(search.list());
         Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
-        newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
+        Button newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
         Button bookmarks = Nodes.iconButton(Icon.STAR, texts.get("search.bookmarks"), search::toggleBookmarks);
@@ -118,7 +117,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
         subscriptions.add(model.selectionProperty().subscribe(this::showSelectionCount));
-        firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY));
+        firstKey = commands.bind(
+                AppCommand.NEW_KEY,
+                Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
         showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
         showOther.setId("show-other-api");
         empty.display(
@@ -127,7 +128,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 "",
                 showOther,
                 firstKey,
-                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
+                commands.bind(
+                        AppCommand.LOAD_SAMPLES,
+                        Nodes.button(
+                                Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES))));
         if (cluster.session().isSnapshot()) {
             empty.display(Icon.KEY, "", "");
         }
@@ -147,13 +151,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
                         .orElseGet(() -> texts.get("tree.none.title")),
                 texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
-    }
-
-    /** Disables the commands that the user's roles rule out. */
-    void showDenied(Set<AppCommand> denied) {
-        newKey.setDisable(denied.contains(AppCommand.NEW_KEY));
-        menu.setDenied(denied);
-        search.setDenied(denied);
     }
 
     /** Marks the keys that have unsaved edits. */
@@ -222,6 +219,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     private Button button(Icon icon, String name, AppCommand command) {
-        return Nodes.iconButton(icon, texts.get(name), () -> commands.run(command));
+        return commands.bind(command, Nodes.iconButton(icon, texts.get(name), () -> commands.run(command)));
     }
 }

@@ -26,7 +26,6 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
-import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.shell.settings.Settings;
@@ -36,7 +35,6 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,9 +62,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             AppCommand.PRODUCTION,
             AppCommand.FOCUS_BANNER,
             AppCommand.FOCUS_MEMBERS);
-
-    /** The commands that act on a draft without writing it. */
-    private static final Set<AppCommand> FOR_DRAFTS = Set.of(AppCommand.REVERT, AppCommand.COMPARE);
 
     private final ClusterViewModel cluster;
     private final Texts texts;
@@ -171,17 +166,21 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
-        SnapshotCommands.disableInPast(commands, cluster.sourceProperty().map(source -> !source.isPast()));
+        new Availability(page, cluster, commands).install(counts, permissions, host.liveTabCountProperty());
+
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(memberData.follow());
-        subscriptions.add(cluster.sourceProperty().subscribe((_, _) -> {
-            stale.show(cluster.statusProperty().get());
-            showDenied();
-        }));
+        subscriptions.add(cluster.sourceProperty()
+                .subscribe((_, _) -> stale.show(cluster.statusProperty().get())));
         subscriptions.add(safeguard.follow());
-        subscriptions.add(safeguard.keysReadOnlyProperty().subscribe(this::showDenied));
-        subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
+        subscriptions.watch(
+                commands.enabledProperty(AppCommand.TTL), isEnabled -> detailsView.setTtlDenied(!isEnabled));
+        subscriptions.watch(
+                permissions.deniedProperty(),
+                denied -> center.showDenial(
+                        Optional.ofNullable(denied.getOrDefault(AppCommand.EDIT, denied.get(AppCommand.NEW_KEY)))
+                                .map(path -> texts.get("readOnly.denied", path))));
         subscriptions.add(permissions.follow());
         subscriptions.add(settingsStore.productionProperty().subscribe(this::markProduction));
         subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
@@ -262,17 +261,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** The commands that this page has. */
-    public ObservableValue<Set<AppCommand>> offeredProperty() {
-        return counts.map(now -> {
-            Set<AppCommand> offered = new HashSet<>(commands.commands());
-            if (!now.serves(cluster.session().access().api().other())) {
-                offered.removeAll(Set.of(AppCommand.OTHER_API, AppCommand.COPY_TO_OTHER_API));
-            }
-            return offered;
-        });
-    }
-
     /** Updates the displayed ages and downtimes. Call it periodically. */
     public void tick() {
         stale.show(cluster.statusProperty().get());
@@ -312,7 +300,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
-        SnapshotCommands.withdrawFrom(commands);
+
         commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
                     List<Key> keys = operations.selected();
@@ -351,14 +339,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void register(PagesHost host) {
-        commands.guard(command -> {
-            if (actsOnKeys(command)) {
-                panes.showKeys();
-            }
-            Optional<String> denial = denial(command);
-            denial.ifPresent(host::warn);
-            return denial.isEmpty();
-        });
+        commands.onRun(
+                command -> {
+                    if (actsOnKeys(command)) {
+                        panes.showKeys();
+                    }
+                },
+                host::warn);
         commands.on(AppCommand.EDIT, () -> {
                     if (safeguard.mayWrite()) {
                         center.edit();
@@ -401,28 +388,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         HBox strip = new HBox(keyspaces, membersView, safeguard.chips());
         strip.getStyleClass().add("strip");
         return strip;
-    }
-
-    private void showDenied() {
-        Set<AppCommand> denied = isSnapshot() || !(cluster.source() instanceof KeySource.Live)
-                ? SnapshotCommands.WRITES
-                : permissions.deniedProperty().get().keySet();
-        center.setReadOnly(safeguard.keysReadOnlyProperty().get() || denied.contains(AppCommand.EDIT));
-        center.showDenied(denied, roleDenial(AppCommand.EDIT).or(() -> roleDenial(AppCommand.NEW_KEY)));
-        treePane.showDenied(denied);
-        detailsView.setTtlDenied(denied.contains(AppCommand.TTL));
-    }
-
-    private Optional<String> denial(AppCommand command) {
-        boolean isWrite = SnapshotCommands.WRITES.contains(command) && !FOR_DRAFTS.contains(command);
-        return isWrite && memberData().isPresent()
-                ? Optional.of(texts.get("stale.memberData.readOnly"))
-                : roleDenial(command);
-    }
-
-    private Optional<String> roleDenial(AppCommand command) {
-        return Optional.ofNullable(permissions.deniedProperty().get().get(command))
-                .map(path -> texts.get("readOnly.denied", path));
     }
 
     /** The destination page does the copy, so that its journal records the writes. */

@@ -7,9 +7,11 @@ import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.syntax.Formats;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -110,6 +112,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     /** Minifies the draft. If the value is not being edited, changes only how it is displayed. */
     public void minify() {
         model.minify();
+    }
+
+    /** Whether the value's format can be pretty-printed and minified. */
+    public ObservableValue<Boolean> formattableProperty() {
+        return model.stateProperty().map(now -> Formats.hasRules(now.format()));
     }
 
     @Override

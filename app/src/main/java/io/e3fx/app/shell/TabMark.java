@@ -1,0 +1,47 @@
+package io.e3fx.app.shell;
+
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.shell.workspace.ClusterViewModel;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+/** The graphic of a cluster's tab: its icon or colour, its key count, and a badge while it has an alarm or an outage. */
+final class TabMark extends HBox {
+
+    private final Texts texts;
+    private final Label badge = Nodes.label("", "tag", "tab-problem");
+
+    TabMark(Node icon, Node total, Texts texts) {
+        this.texts = texts;
+        getStyleClass().add("tab-marks");
+        setAlignment(Pos.CENTER_LEFT);
+        getChildren()
+                .setAll(icon, total, Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()));
+    }
+
+    void show(ClusterViewModel cluster) {
+        badge.setText(
+                outage(cluster).map(texts::get).or(cluster.health()::badge).orElse(""));
+    }
+
+    private static Optional<String> outage(ClusterViewModel cluster) {
+        ConnectionStatus status = cluster.statusProperty().get();
+        if (status.state() != ConnectionStatus.State.STALE) {
+            return Optional.empty();
+        }
+        if (cluster.memberActions() instanceof LocalViewModel local
+                && local.phaseProperty().get() == LocalViewModel.Phase.STOPPED) {
+            return Optional.of("badge.stopped");
+        }
+        if (status.needsLogin()) {
+            return Optional.of("badge.denied");
+        }
+        return Optional.of(status.lacksQuorum() ? "badge.noQuorum" : "badge.disconnected");
+    }
+}

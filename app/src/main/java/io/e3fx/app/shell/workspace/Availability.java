@@ -1,0 +1,183 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.WritePermissions;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.KeySource;
+import io.e3fx.client.kv.KeyNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/** The rules that decide which key commands of a page can run. Confined to the FX thread. */
+final class Availability {
+
+    private static final List<AppCommand> WRITES = List.of(
+            AppCommand.NEW_KEY,
+            AppCommand.NEW_DIRECTORY,
+            AppCommand.NEW_IN_ORDER,
+            AppCommand.FILES,
+            AppCommand.LOAD_SAMPLES,
+            AppCommand.EDIT,
+            AppCommand.SAVE,
+            AppCommand.REPLACE,
+            AppCommand.RENAME,
+            AppCommand.MOVE_TO,
+            AppCommand.COPY_TO,
+            AppCommand.DUPLICATE,
+            AppCommand.TTL,
+            AppCommand.WRITE,
+            AppCommand.DELETE,
+            ImportExportTool.IMPORT,
+            ChangesTool.UNDO,
+            ChangesTool.REDO);
+    private static final List<AppCommand> NOT_FOR_SNAPSHOTS = List.of(
+            AppCommand.REVERT,
+            AppCommand.COMPARE,
+            AppCommand.RECONNECT,
+            AppCommand.PRODUCTION,
+            AppCommand.CLUSTER_PAGE,
+            AppCommand.FOCUS_MEMBERS,
+            SearchTool.EXPIRING);
+    private static final List<AppCommand> REQUESTS =
+            CopyCommands.groups().stream().flatMap(List::stream).toList();
+
+    private final Page page;
+    private final ClusterViewModel cluster;
+    private final CommandTable commands;
+
+    Availability(Page page, ClusterViewModel cluster, CommandTable commands) {
+        this.page = page;
+        this.cluster = cluster;
+        this.commands = commands;
+    }
+
+    void install(ObservableValue<KeyCounts> counts, WritePermissions permissions, ObservableValue<Integer> liveTabs) {
+        boolean isLive = !cluster.session().isSnapshot();
+        ObservableValue<Boolean> live = new SimpleBooleanProperty(isLive);
+        Stream.of(WRITES, NOT_FOR_SNAPSHOTS, REQUESTS)
+                .flatMap(List::stream)
+                .forEach(command -> commands.offerWhen(command, live));
+        ObservableValue<Boolean> hasOtherApi = computed(
+                () -> isLive
+                        && counts.getValue()
+                                .serves(cluster.session().access().api().other()),
+                counts);
+        commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
+        commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
+        require(computed(() -> liveTabs.getValue() > (isLive ? 1 : 0), liveTabs), AppCommand.COPY_TO_CLUSTER);
+
+        ObservableValue<Optional<String>> readOnly = computed(
+                this::readOnlyReason, cluster.sourceProperty(), page.safeguard().keysReadOnlyProperty());
+        for (AppCommand command : WRITES) {
+            commands.denyWhen(command, readOnly);
+            commands.denyWhen(
+                    command,
+                    permissions
+                            .deniedProperty()
+                            .map(denied -> Optional.ofNullable(denied.get(command))
+                                    .map(path -> page.text("readOnly.denied", path))));
+        }
+        // These would read the current keys instead of the displayed ones.
+        ObservableValue<Boolean> isPresent = cluster.sourceProperty().map(source -> !source.isPast());
+        require(
+                isPresent,
+                ImportExportTool.COMPARE,
+                AppCommand.COPY_TO_CLUSTER,
+                AppCommand.COPY_TO_OTHER_API,
+                SearchTool.EXPIRING);
+        REQUESTS.forEach(command -> require(isPresent, command));
+        followSelection();
+        followEditor();
+    }
+
+    private void followSelection() {
+        KeyTreeViewModel keys = cluster.keys();
+        require(
+                keys.selectedProperty().map(Optional::isPresent),
+                AppCommand.OPEN_IN_TAB,
+                AppCommand.COPY_PATH,
+                AppCommand.COPY_CURL,
+                AppCommand.COPY_ETCDCTL,
+                AppCommand.COPY_HTTPIE,
+                SearchTool.BOOKMARK,
+                EventsTool.WATCH);
+        require(
+                computed(
+                        () -> keys.selectionProperty().get().keys().size() > 1
+                                || keys.selectedKeys().stream().anyMatch(key -> !key.isRoot()),
+                        keys.selectionProperty(),
+                        keys.selectedProperty(),
+                        keys.treeProperty()),
+                AppCommand.RENAME,
+                AppCommand.MOVE_TO,
+                AppCommand.COPY_TO,
+                AppCommand.DUPLICATE,
+                AppCommand.TTL,
+                AppCommand.DELETE);
+        require(
+                cluster.tabs()
+                        .tabsProperty()
+                        .map(tabs ->
+                                cluster.tabs().paths().size() > (tabs.shown().isPresent() ? 1 : 0)),
+                AppCommand.NEXT_TAB,
+                AppCommand.PREVIOUS_TAB);
+    }
+
+    private void followEditor() {
+        ObservableValue<EditState> state = cluster.editor().stateProperty();
+        require(
+                state.map(now -> now.shown().flatMap(KeyNode::value).isPresent()),
+                AppCommand.EDIT,
+                AppCommand.COPY_VALUE);
+        require(state.map(now -> now instanceof EditState.Editing), AppCommand.REVERT);
+        require(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()), AppCommand.COMPARE);
+        require(state.map(now -> now instanceof EditState.Editing editing && editing.canSave()), AppCommand.SAVE);
+        require(
+                cluster.changes()
+                        .journalProperty()
+                        .map(journal -> journal.nextUndo().isPresent()),
+                ChangesTool.UNDO);
+        require(
+                cluster.changes()
+                        .journalProperty()
+                        .map(journal -> journal.nextRedo().isPresent()),
+                ChangesTool.REDO);
+    }
+
+    private Optional<String> readOnlyReason() {
+        return switch (cluster.source()) {
+            case KeySource.Past _ -> Optional.of(page.text("travel.readOnly"));
+            case KeySource.Member _ -> Optional.of(page.text("stale.memberData.readOnly"));
+            case KeySource.Live _ ->
+                page.safeguard().keysReadOnlyProperty().get()
+                        ? Optional.of(page.text("problem.readOnly"))
+                        : Optional.empty();
+        };
+    }
+
+    private void require(ObservableValue<Boolean> condition, AppCommand... affected) {
+        Stream.of(affected).forEach(command -> commands.enableWhen(command, condition));
+    }
+
+    /** The inputs may outlive the page, so they are followed only until it closes. */
+    private <T> ObservableValue<T> computed(Supplier<T> value, ObservableValue<?>... inputs) {
+        ObjectProperty<T> result = new SimpleObjectProperty<>();
+        page.scope().onChange(() -> result.set(value.get()), inputs);
+        return result;
+    }
+}

@@ -1,0 +1,53 @@
+package io.e3fx.app.ui;
+
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
+import javafx.scene.control.DialogPane;
+import javafx.stage.Stage;
+
+/**
+ * Keeps its window as tall as its content, up to the height of the screen. Every layout checks this, because a window
+ * manager can report the frame, or apply an earlier size, at any time after the dialog is shown.
+ */
+final class FittedDialogPane extends DialogPane {
+
+    private static final double MAX_BORDER_PIXELS = 8;
+
+    /** A window that exceeds its minimum by more than a title bar was enlarged by the user. */
+    private static final double MAX_SLACK_PIXELS = 60;
+
+    FittedDialogPane() {
+        sceneProperty().flatMap(Scene::yProperty).subscribe((_, _) -> requestLayout());
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (getScene() != null
+                && getScene().getWindow() instanceof Stage stage
+                && stage.isShowing()
+                && stage.getHeight() > 0
+                && !stage.isMaximized()) {
+            fit(stage);
+        }
+    }
+
+    private void fit(Stage stage) {
+        Rectangle2D screen = Screens.boundsOf(stage);
+        double height =
+                Math.min(Math.ceil(prefHeight(Math.max(getWidth(), minWidth(-1))) + frameHeight()), screen.getHeight());
+        double before = stage.getMinHeight();
+        boolean isEnlarged = before > 0 && stage.getHeight() > before + MAX_SLACK_PIXELS;
+        stage.setMinWidth(Math.min(minWidth(-1), screen.getWidth()));
+        stage.setMinHeight(height);
+        if (stage.getHeight() < height - 1 || (height != before && !isEnlarged)) {
+            stage.setHeight(height);
+            Screens.keepInside(stage);
+        }
+    }
+
+    /** JavaFX reports only the top of the frame reliably, so the bottom border is an upper estimate. */
+    private double frameHeight() {
+        return getScene().getY() > 0 ? getScene().getY() + MAX_BORDER_PIXELS : 0;
+    }
+}

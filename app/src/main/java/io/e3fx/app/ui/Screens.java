@@ -1,0 +1,29 @@
+package io.e3fx.app.ui;
+
+import javafx.geometry.Rectangle2D;
+import javafx.stage.Screen;
+import javafx.stage.Window;
+
+/** Keeps windows on screen. */
+public final class Screens {
+
+    private Screens() {}
+
+    /** Shrinks and moves a window until it lies within its screen, frame included. */
+    public static void keepInside(Window window) {
+        Rectangle2D screen = boundsOf(window);
+        window.setWidth(Math.min(window.getWidth(), screen.getWidth()));
+        window.setHeight(Math.min(window.getHeight(), screen.getHeight()));
+        window.setX(Math.max(screen.getMinX(), Math.min(window.getX(), screen.getMaxX() - window.getWidth())));
+        window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - window.getHeight())));
+    }
+
+    static Rectangle2D boundsOf(Window window) {
+        return Screen.getScreensForRectangle(
+                        window.getX() + window.getWidth() / 2, window.getY() + window.getHeight() / 2, 1, 1)
+                .stream()
+                .findFirst()
+                .orElseGet(Screen::getPrimary)
+                .getVisualBounds();
+    }
+}

@@ -1,0 +1,100 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.node.v3.Alarm;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+class ShellWindowTest extends KitWindow {
+
+    @Test
+    void homeStartsWithKnownClustersOnceThereAreAny() {
+        assertThat(top("#start-local")).isLessThan(top("#connections-add"));
+        connect();
+        showHome();
+        assertThat(top(".recent-row")).isLessThan(top(".local-card"));
+    }
+
+    @Test
+    void backgroundTabShowsAlarmAndOutage() {
+        connect();
+        showHome();
+        assertThat(driver.count(".tab-problem")).isZero();
+        cluster.member("m1").kill();
+        expectBadge("Disconnected");
+        cluster.member("m1").start();
+        expectBadge("");
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        expectBadge("NOSPACE");
+    }
+
+    @Test
+    void commandsFollowTheSelectionAndTheDraft() {
+        put("/app/a", "text");
+        assertThat(enabled(AppCommand.CLOSE_TAB, AppCommand.STOP_LOCAL, AppCommand.NEW_KEY))
+                .isEmpty();
+        connect();
+        AppCommand[] all = {
+            AppCommand.DELETE,
+            AppCommand.EDIT,
+            AppCommand.FIND,
+            AppCommand.SAVE,
+            AppCommand.FORMAT,
+            AppCommand.FIT_COLUMNS,
+            AppCommand.COPY_TO_CLUSTER,
+            ChangesTool.UNDO
+        };
+        assertThat(enabled(all)).containsExactly(AppCommand.FIT_COLUMNS);
+        driver.reveal("/app/a");
+        assertThat(enabled(all)).containsExactly(AppCommand.DELETE, AppCommand.EDIT, AppCommand.FIND);
+        driver.choose(AppCommand.EDIT);
+        driver.type("x");
+        assertThat(enabled(all)).contains(AppCommand.SAVE);
+        driver.choose(AppCommand.SAVE);
+        assertThat(enabled(all)).contains(ChangesTool.UNDO).doesNotContain(AppCommand.SAVE);
+    }
+
+    @Test
+    void readOnlyDisablesWritesAndTheirShortcutsSayWhy() {
+        put("/app/a", "text");
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.reveal("/app/a");
+        assertThat(enabled(
+                        AppCommand.NEW_KEY, AppCommand.EDIT, AppCommand.DELETE, AppCommand.TTL, AppCommand.COPY_VALUE))
+                .containsExactly(AppCommand.COPY_VALUE);
+        assertThat(driver.isUsable("#delete")).isFalse();
+        driver.press(KeyCode.SHORTCUT, KeyCode.N);
+        driver.expect("the reason", () -> driver.showsToast("read-only"));
+    }
+
+    private List<AppCommand> enabled(AppCommand... commands) {
+        driver.advance(Duration.ofSeconds(1));
+        return Stream.of(commands)
+                .filter(command -> !driver.menuItem(command).isDisable())
+                .toList();
+    }
+
+    private void expectBadge(String text) {
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(driver.robot().lookup(".tab-problem").queryLabeled().getText())
+                .isEqualTo(text);
+    }
+
+    private void showHome() {
+        driver.robot().clickOn(driver.label("Home"));
+    }
+
+    private double top(String query) {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup(query).query().localToScene(0, 0).getY());
+    }
+}

@@ -66,7 +66,7 @@ final class SearchViewModel implements AutoCloseable {
      */
     record Results(State state, List<Hit> hits, long scannedKeys, boolean isByPrefix, boolean isOutdated) {}
 
-    private static final Duration PATH_DEBOUNCE = Duration.ofMillis(100);
+    private static final Duration PATH_DEBOUNCE = Duration.ofMillis(60);
     private static final Duration SCAN_DEBOUNCE = Duration.ofMillis(250);
     /** The cached names are released this long after the last search. */
     private static final Duration CACHE_RETENTION = Duration.ofMinutes(10);

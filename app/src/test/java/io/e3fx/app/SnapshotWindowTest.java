@@ -91,7 +91,9 @@ class SnapshotWindowTest extends KitWindow {
                 Files.createDirectories(data.resolve("member/snap")).resolve("db"),
                 Arrays.copyOf(saved, saved.length - CHECKSUM_BYTES));
         openSnapshot(data);
+        driver.click("#banners-more");
         assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
+        driver.press(KeyCode.ESCAPE);
         assertThat(driver.showsPartly("the latest writes may be missing")).isTrue();
         driver.click("#snapshot-localCopy");
         driver.expect("the dialog", () -> driver.isUsable("#new-cluster-from"));

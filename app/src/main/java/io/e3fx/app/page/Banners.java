@@ -29,10 +29,11 @@ public final class Banners extends HBox {
     /** Where a notice comes from, the most urgent first. Mere information ranks below all warnings. */
     public enum Source {
         EDITOR,
+        /** Above the outages that it causes, so that Cancel stays in place. */
+        EXPERIMENT,
         CONNECTION,
         HEALTH,
         SNAPSHOT,
-        EXPERIMENT,
         PERMISSION
     }
 
@@ -97,11 +98,11 @@ public final class Banners extends HBox {
         fill(slot, ranked.subList(0, shown));
         fill(others, ranked.subList(shown, ranked.size()));
         Nodes.show(this, shown > 0);
+        more.setText(texts.get("banners.more", ranked.size() - shown));
         if (ranked.isEmpty()) {
             more.close();
         } else {
             fullText.setText(ranked.getFirst().getAccessibleText());
-            more.setText(texts.get("banners.more", ranked.size() - 1));
         }
     }
 

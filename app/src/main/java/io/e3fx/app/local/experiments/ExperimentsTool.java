@@ -89,7 +89,7 @@ public final class ExperimentsTool implements Tool {
                 banner.hide();
             } else {
                 banner.display(
-                        Banner.Tone.INFO,
+                        Banner.Tone.WARNING,
                         texts.get(
                                 "running",
                                 texts.name(experiments.selectedProperty().get())),

@@ -149,6 +149,19 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    void readsTheHistoryOfABulkLoadOnlyOnRequest() {
+        IntStream.range(0, 250).forEach(i -> fill("/bulk/", 125 * i, 125, ""));
+        put("/a", "1");
+        connect();
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("no marks", () -> driver.showsPartly("are not marked. Only revisions 13 to 252"));
+        driver.click("#revision-further");
+        driver.expect("the marks", () -> rows().contains("bulk +31,125"));
+    }
+
+    @Test
     void previewsOldValuesUntilTheRevisionIsCompacted() {
         fill("/big/", 0, 120, "old");
         fill("/big/", 0, 120, "new");

@@ -2,10 +2,12 @@ package io.e3fx.app.keys.history;
 
 import io.e3fx.app.session.history.KeyChange;
 import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ final class ChangeLog {
     private static final long MAX_CHEAP_VALUE_BYTES = 16L << 20;
 
     private final PastKeys past;
+    private final PastRevisions store;
     private final Key top;
     private final Latest reading;
     private final Runnable updated;
@@ -36,8 +39,9 @@ final class ChangeLog {
     private boolean isCheap = true;
     private boolean isReading;
 
-    ChangeLog(PastKeys past, Key top, Background background, Runnable updated) {
+    ChangeLog(PastKeys past, PastRevisions store, Key top, Background background, Runnable updated) {
         this.past = past;
+        this.store = store;
         this.top = top;
         this.reading = new Latest(background);
         this.updated = updated;
@@ -68,30 +72,57 @@ final class ChangeLog {
         return coverage.map(Coverage::hasOlder).orElse(true);
     }
 
-    /** Reads further back if that is cheap. Returns whether a read is in progress. */
-    boolean extendIfCheap() {
+    /** Reads further back if that is cheap.  */
+    void extendIfCheap(long oldest, long newest) {
         if (!isReading && isCheap && failure.isEmpty() && hasOlder() && revisions < KeyHistory.DEFAULT_REVISIONS) {
-            read(Math.clamp(2 * revisions, FIRST_REVISIONS, KeyHistory.DEFAULT_REVISIONS));
+            long wanted = Math.clamp(2 * revisions, FIRST_REVISIONS, KeyHistory.DEFAULT_REVISIONS);
+            read(wanted, () -> past.log(top, withoutBulkLoad(wanted, oldest, newest)));
         }
-        return isReading;
     }
 
-    void extend() {
-        read(isCheap ? KeyHistory.further(Math.max(revisions, KeyHistory.DEFAULT_REVISIONS)) : 2 * revisions);
+    /** Shortens a read that would reach into a bulk load. Counting keys reveals one without scanning the history. Blocks. */
+    private long withoutBulkLoad(long wanted, long oldest, long newest) throws EtcdException, InterruptedException {
+        long minKeys = count(newest) - MAX_CHEAP_CHANGES;
+        long low = Math.max(oldest, newest - wanted);
+        if (minKeys <= 0 || count(low) >= minKeys) {
+            return wanted;
+        }
+        long high = newest;
+        while (high - low > 1) {
+            long middle = low + (high - low) / 2;
+            if (count(middle) < minKeys) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return newest - high;
     }
 
-    private void read(long wanted) {
+    private long count(long revision) throws EtcdException, InterruptedException {
+        return store.keysAt(revision).countBelow(top).count().keys();
+    }
+
+    /** Reads further back whatever it costs, but not more than the needed number of revisions. */
+    void extend(long needed) {
+        long wanted = Math.min(needed, 2 * Math.max(revisions, isCheap ? KeyHistory.DEFAULT_REVISIONS : 1));
+        read(wanted, () -> past.log(top, wanted));
+    }
+
+    private void read(long wanted, Retries.Call<PastKeys.Log> call) {
         isReading = true;
         failure = Optional.empty();
         reading.request(
-                () -> past.log(top, wanted),
+                call,
                 log -> {
                     List<KeyChange> watched = changes;
                     changes = new ArrayList<>(log.changes());
                     coverage = Optional.of(log.coverage());
                     watched.forEach(this::append);
-                    revisions = wanted;
-                    isCheap = log.changes().size() <= MAX_CHEAP_CHANGES && log.valueBytes() <= MAX_CHEAP_VALUE_BYTES;
+                    revisions = log.coverage().lastRevision() - log.coverage().firstRevision() + 1;
+                    isCheap = revisions >= wanted
+                            && log.changes().size() <= MAX_CHEAP_CHANGES
+                            && log.valueBytes() <= MAX_CHEAP_VALUE_BYTES;
                     isReading = false;
                     updated.run();
                 },

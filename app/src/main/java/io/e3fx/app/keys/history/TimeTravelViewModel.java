@@ -74,7 +74,7 @@ final class TimeTravelViewModel implements AutoCloseable {
         Background background = page.context().background();
         checking = new Latest(background);
         marking = new Latest(background);
-        log = new ChangeLog(past, cluster.keys().top(), background, this::logUpdated);
+        log = new ChangeLog(past, revisions, cluster.keys().top(), background, this::logUpdated);
         following = cluster.sourceProperty().subscribe((_, _) -> sourceChanged());
         cluster.onWatchUpdates(this::accept);
     }
@@ -122,7 +122,7 @@ final class TimeTravelViewModel implements AutoCloseable {
             moveTo(revision + direction);
         } else if ((direction < 0 || !isKnown) && log.hasOlder()) {
             pendingStep = direction;
-            var _ = log.extendIfCheap();
+            log.extendIfCheap(oldest, newest);
             publish("");
         } else {
             publish(page.text(direction < 0 ? "travel.noEarlier" : "travel.noLater", path));
@@ -130,7 +130,8 @@ final class TimeTravelViewModel implements AutoCloseable {
     }
 
     void searchFurther() {
-        log.extend();
+        // One percent more, because the cluster keeps writing.
+        log.extend(pendingStep == 0 ? Math.ceilDiv((newest - revision + 1) * 101, 100) : Long.MAX_VALUE);
         publish("");
     }
 
@@ -226,7 +227,7 @@ final class TimeTravelViewModel implements AutoCloseable {
                         showMarks(Optional.of(built));
                     });
         } else if (newest - since <= KeyHistory.DEFAULT_REVISIONS) {
-            var _ = log.extendIfCheap();
+            log.extendIfCheap(oldest, newest);
         }
         showMarks(Optional.empty());
     }

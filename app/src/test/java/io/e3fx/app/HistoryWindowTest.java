@@ -120,7 +120,7 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("before the deletion", () -> isAt(3) && rows().contains("jobs +1 \u221213"));
         driver.press(KeyCode.SHORTCUT, KeyCode.R);
         driver.expect("the preview", () -> driver.shows("Restore 13 keys"));
-        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.press(KeyCode.ENTER);
         driver.expect(
                 "the present", () -> !driver.workspace().cluster().source().isPast());
         assertThat(count("/jobs/")).isEqualTo(14);
@@ -159,6 +159,22 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("no marks", () -> driver.showsPartly("are not marked. Only revisions 13 to 252"));
         driver.click("#revision-further");
         driver.expect("the marks", () -> rows().contains("bulk +31,125"));
+    }
+
+    @Test
+    void showsARestoredDirectory() {
+        fill("/jobs/", 0, 3, "job");
+        cluster.deletePrefix("/jobs/");
+        put("/other", "");
+        connect();
+        driver.click("#time-travel");
+        driver.click("#revision-deleted");
+        driver.click("#deleted-browse");
+        driver.click("#revision-restore");
+        Hold write = cluster.traffic().holdNextRequest(request -> request.isWrite());
+        driver.click("#dialog-action");
+        write.release();
+        driver.expect("its keys", () -> driver.isUsable("#directory-table") && driver.shows("job2"));
     }
 
     @Test

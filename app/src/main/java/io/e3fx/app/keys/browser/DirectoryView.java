@@ -111,13 +111,15 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     public void show(Key directory) {
+        // Also for the same directory, which may have been deleted and restored.
+        model.ensureLoaded(directory);
         if (shown.equals(Optional.of(directory))) {
             return;
         }
         shown = Optional.of(directory);
         breadcrumb.show(directory);
         Nodes.show(delete, !directory.isRoot());
-        model.ensureLoaded(directory);
+
         refresh();
     }
 

@@ -127,6 +127,9 @@ final class DifferencesDialog extends RequestDialog {
         Nodes.show(warnings, !warnings.getText().isEmpty());
         showError(reason(state));
         showAction();
+        if (side.isFixed() && plan.isPresent()) {
+            focus(action());
+        }
     }
 
     private void showAction() {

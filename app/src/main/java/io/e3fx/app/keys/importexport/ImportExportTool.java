@@ -119,7 +119,10 @@ public final class ImportExportTool implements Tool {
                     if (side.isFixed()) {
                         page.cluster().readLive();
                     }
-                    operations.run(new TaskLabel(activity, subject), plan, () -> {});
+                    operations.run(
+                            new TaskLabel(activity, subject),
+                            plan,
+                            page.cluster().editor()::reload);
                 })
                 .show();
     }

@@ -104,7 +104,7 @@ class AppLocalClusterIT {
         driver.await(
                 "etcd2 is back",
                 START,
-                () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.starting") == 0);
+                () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.degraded") == 0);
 
         driver.click("#stop-all");
         driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));

@@ -20,6 +20,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -65,7 +66,21 @@ abstract class Driver {
     /** Waits until a control is visible and enabled, then clicks it. */
     void click(String query) {
         require(query + " can be clicked", () -> isUsable(query));
+        if (count(".overview-panels " + query) > 0) {
+            robot.interact(() -> scrollOverviewTo(robot.lookup(query).query()));
+        }
         robot.clickOn(query);
+    }
+
+    /** The test screen is too small for all panels of the overview. */
+    private void scrollOverviewTo(Node node) {
+        ScrollPane scroll = robot.lookup(".member-scroll").query();
+        scroll.getScene().getRoot().layout();
+        Node content = scroll.getContent();
+        double y =
+                content.sceneToLocal(node.localToScene(node.getLayoutBounds())).getCenterY();
+        scroll.setVvalue(y / content.getLayoutBounds().getHeight());
+        scroll.layout();
     }
 
     /** Shows a page of the rail, a section of the Cluster page, or a pane of the drawer. */

@@ -18,6 +18,7 @@ import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;
 import java.util.concurrent.Future;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 /** The window on a cluster without quorum or space. */
@@ -65,9 +66,10 @@ class HealthWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(1));
         driver.expect("the banner", () -> driver.shows("NOSPACE alarm: writes are rejected"));
 
-        driver.click("#reclaim-space");
-
-        driver.expect("the reason", () -> driver.showsToast(Texts.load().get("problem.readOnly")));
+        assertThat(driver.isUsable("#reclaim-space")).isFalse();
+        driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.R);
+        driver.click("#show-health");
+        driver.expect("the reason", () -> driver.shows(Texts.load().get("maintenance.readOnly")));
         assertThat(driver.count("#dialog-action")).isZero();
         assertThat(cluster.http("POST", "/v3/maintenance/alarm", "{}")).contains("NOSPACE");
     }

@@ -146,6 +146,24 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void healthOffersTheRemedyForEachInjectedFault() {
+        driver.open("overview");
+        remedy(new ClusterCommand.Kill("m2"), "m2 was killed", "START");
+        remedy(new ClusterCommand.Stop("m2"), "m2 is stopped", "START");
+        remedy(new ClusterCommand.Pause("m2"), "m2 is paused", "RESUME");
+        remedy(new ClusterCommand.Isolate("m2", Duration.ofMinutes(5)), "m2 is isolated", "HEAL");
+    }
+
+    private void remedy(ClusterCommand fault, String finding, String command) {
+        control.executeCommand(fault);
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect(finding, () -> driver.shows(finding) && !driver.showsPartly("network"));
+        driver.click("#members-" + command + "-m2");
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("recovered", () -> !driver.shows(finding) && driver.count(".member-chip.follower") == 2);
+    }
+
+    @Test
     void bulkCopySurvivesTheLossOfTheLeader() throws Exception {
         try (V2Client other = new V2Client(cluster.endpoints(), kit.options())) {
             for (int i = 0; i < MANY_KEYS; i++) {

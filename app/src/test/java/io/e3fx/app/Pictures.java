@@ -280,14 +280,13 @@ class Pictures {
     }
 
     private void maintenance() throws Exception {
-        run(MaintenanceTool.OPEN);
+        driver.open("overview");
         fire("#maintenance-COMPACT");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         picture("compact");
         hideDialog();
-        picture("maintenance");
+
         dialog("reclaim", MaintenanceTool.RECLAIM);
-        driver.open("overview");
         picture("overview");
     }
 

@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
@@ -130,7 +129,7 @@ class RealEtcdWindowIT {
         put("/saved", "in the snapshot");
         Path file = home.resolve("snapshot.db");
         connect();
-        driver.choose(MaintenanceTool.OPEN);
+        driver.open("overview");
         driver.click("#maintenance-SNAPSHOT");
         driver.await("the dialog", () -> driver.hasFocus("#maintenance-typed"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);

@@ -173,7 +173,7 @@ class V3WindowTest extends KitWindow {
         put("/app/greeting", "first");
         put("/app/greeting", "second");
         connect();
-        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.open("overview");
         driver.click("#maintenance-COMPACT");
         driver.expect("the confirmation", () -> driver.hasFocus("#maintenance-typed"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -193,7 +193,7 @@ class V3WindowTest extends KitWindow {
         Path file = home.resolve("snapshot.db");
         put("/app/greeting", "hello");
         connect();
-        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.open("overview");
         driver.click("#maintenance-SNAPSHOT");
         driver.expect("the confirmation", () -> driver.hasFocus("#maintenance-typed"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
@@ -416,7 +416,7 @@ class V3WindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("gone", () -> get("/app/one").isEmpty() && get("/app/two").isEmpty());
 
-        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.open("overview");
         driver.click("#maintenance-COMPACT");
         driver.click("#dialog-action");
         driver.expect("another confirmation", () -> driver.hasFocus("#production-word"));

@@ -83,11 +83,6 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     }
 
     @Override
-    public OptionalLong cached(ObservedMember member) {
-        return facts(member).map(MemberFacts::quotaBytes).orElse(OptionalLong.empty());
-    }
-
-    @Override
     public OptionalLong read(ObservedMember member) throws InterruptedException {
         if (member.status().isEmpty()) {
             // The quota is useless without the database size, which comes from the status.

@@ -260,8 +260,8 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterMaintenance> maintenance() {
-        return client instanceof V3Client actionClient && pollClient instanceof V3Client statusClient
-                ? Optional.of(new ClusterMaintenance(actionClient.maintenance(), statusClient.maintenance(), probes))
+        return client instanceof V3Client actionClient
+                ? Optional.of(new ClusterMaintenance(actionClient.maintenance(), probes))
                 : Optional.empty();
     }
 

@@ -54,6 +54,17 @@ public final class Form extends RequestDialog {
         return add(field(label, input)).focusing(first.orElse(input));
     }
 
+    /** Focuses Cancel, so that a single key press does not run a disruptive action. */
+    public Form cautious() {
+        return focusing(cancelButton());
+    }
+
+    /** Disables the action unless it is possible. The content must say why. */
+    public Form possibleIf(boolean isPossible) {
+        action().setDisable(!isPossible);
+        return this;
+    }
+
     public Form focusing(Node node) {
         first = Optional.of(node);
         return this;

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.Collections;
 import java.util.List;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -16,7 +17,9 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
@@ -110,6 +113,16 @@ public final class Nodes {
         segmented.setMinWidth(Region.USE_PREF_SIZE);
         buttons[0].setSelected(true);
         return segmented;
+    }
+
+    /** A grid whose columns have equal widths. */
+    public static GridPane grid(int columns) {
+        ColumnConstraints column = new ColumnConstraints();
+        column.setPercentWidth(100.0 / columns);
+        GridPane grid = new GridPane();
+        grid.getColumnConstraints().addAll(Collections.nCopies(columns, column));
+        grid.getStyleClass().add("even-grid");
+        return grid;
     }
 
     /** A row of buttons that wraps. */

@@ -134,13 +134,14 @@ final class MaintenanceFeatures {
 
     void disarmAlarm() {
         raiseAlarm();
+        cell.clock().advance(Duration.ofSeconds(1));
         check(!usable.isEmpty(), () -> {
-            ClusterMaintenance.Overview overview = maintenance.readOverview(cell.view());
-            if (overview.isRejected()) {
-                throw new ReportedFailure(overview);
+            MaintenanceMembers members = new MaintenanceMembers(cell.view());
+            if (members.isDenied()) {
+                throw new ReportedFailure(members);
             }
-            assertThat(overview.alarms()).hasSize(1);
-            require(Outcome.Done.class, maintenance.disarm(overview.alarms()));
+            assertThat(members.alarms()).hasSize(1);
+            require(Outcome.Done.class, maintenance.disarm(members.alarms()));
             assertThat(cell.store().spaceQuota().alarms()).isEmpty();
         });
     }

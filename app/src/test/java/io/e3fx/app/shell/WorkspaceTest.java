@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.editor.Drafts;
@@ -126,6 +127,8 @@ class WorkspaceTest {
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         // These exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
+        // v2 has no maintenance; see OverviewWindowTest.
+        needed.remove(MaintenanceTool.RECLAIM);
         // v2 has no history; see HistoryWindowTest.
         needed.removeAll(Set.of(
                 AppCommand.HISTORY,

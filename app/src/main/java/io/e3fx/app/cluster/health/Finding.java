@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.session.members.MemberRoute;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.time.Instant;
@@ -42,6 +43,9 @@ sealed interface Finding {
     /** The fullest database is close to its quota. */
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
             implements Finding {}
+
+    /** A local member is impaired for a known reason. This replaces the findings about its symptoms. */
+    record Impaired(String member, KnownCause cause) implements Finding {}
 
     /** These members do not respond, and nothing suggests that they are running. */
     record Down(List<String> members) implements Finding {}

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.text.Sizes;
@@ -12,9 +13,8 @@ import java.util.List;
  * The display text of a finding.
  *
  * @param cause an identifier that is stable while the details of the finding change
- * @param offersReclaim whether reclaiming space is a remedy
  */
-record FindingText(String cause, Finding.Severity severity, String title, String remedy, boolean offersReclaim) {
+record FindingText(String cause, Finding finding, String title, String remedy) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
@@ -32,6 +32,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                         Sizes.text(full.bytes()),
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
+            case Finding.Impaired(String member, KnownCause cause) -> words.of("impaired." + cause, member);
             case Finding.Down(var members) -> words.of("down", list(members));
             case Finding.Unreachable(var members, var route, var advertised, boolean areRunning) ->
                 words.of(
@@ -59,9 +60,18 @@ record FindingText(String cause, Finding.Severity severity, String title, String
         };
     }
 
+    Finding.Severity severity() {
+        return finding.severity();
+    }
+
+    boolean offersReclaim() {
+        return finding instanceof Finding.NearQuota
+                || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
+    }
+
     /** Whether this finding only reports a skipped check, and the cluster is known to have a leader. */
     boolean isMinorGap() {
-        return severity == Finding.Severity.UNCHECKED
+        return severity() == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)
                         .contains(cause);
     }
@@ -81,13 +91,12 @@ record FindingText(String cause, Finding.Severity severity, String title, String
     private record Words(Finding finding, Texts texts) {
         FindingText of(String cause, Object... facts) {
             return new FindingText(
-                    finding instanceof Finding.Lagging lagging ? cause + "-" + lagging.member() : cause,
-                    finding.severity(),
+                    finding instanceof Finding.Lagging || finding instanceof Finding.Impaired
+                            ? cause + "-" + facts[0]
+                            : cause,
+                    finding,
                     texts.get("health." + cause, facts),
-                    texts.get("health." + cause + ".remedy", facts),
-                    finding instanceof Finding.NearQuota
-                            || (finding instanceof Finding.AlarmActive alarmed
-                                    && alarmed.kind() == Alarm.Kind.NOSPACE));
+                    texts.get("health." + cause + ".remedy", facts));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -32,7 +33,7 @@ public final class HealthViewModel {
         this.session = session;
         this.texts = texts;
         this.clock = clock;
-        accept(ObservedCluster.NOTHING, ConnectionStatus.CONNECTING);
+        accept(ObservedCluster.NOTHING, Map.of(), ConnectionStatus.CONNECTING);
     }
 
     /** All findings, the most severe first. */
@@ -62,6 +63,13 @@ public final class HealthViewModel {
         if (finding instanceof Finding.AlarmActive alarm) {
             return Optional.of(alarm.kind().name());
         }
+        if (finding instanceof Finding.Impaired(String _, KnownCause cause)) {
+            return switch (cause) {
+                case KILLED, STOPPED, FAILED, CLUSTER_STOPPED -> Optional.of(texts.get("badge.down"));
+                case PAUSED -> Optional.of(texts.get("badge.unresponsive"));
+                case ISOLATED, PARTITIONED, DELAYED, STARTING, STOPPING -> Optional.empty();
+            };
+        }
         if (finding instanceof Finding.Down || finding instanceof Finding.Unresponsive) {
             return Optional.of(texts.get(finding instanceof Finding.Down ? "badge.down" : "badge.unresponsive"));
         }
@@ -69,7 +77,7 @@ public final class HealthViewModel {
     }
 
     /** Updates the findings from a poll of the members and the current connection status. */
-    public void accept(ObservedCluster cluster, ConnectionStatus status) {
+    public void accept(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
         Instant now = clock.instant();
         history = history.after(cluster, now);
         Map<String, MemberFacts> facts = new HashMap<>();
@@ -78,6 +86,7 @@ public final class HealthViewModel {
                         cluster,
                         history,
                         facts,
+                        causes,
                         session.access().tls().flatMap(ConnectionSettings.Tls::clientCertificate),
                         cluster.upCount() > 0
                                 && status.failure()
@@ -87,13 +96,14 @@ public final class HealthViewModel {
                 .findings();
         badge = found.stream().flatMap(finding -> badgeOf(finding).stream()).findFirst();
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
+        Texts advice = causes.isEmpty() ? texts : texts.variant("local");
         findings.set(found.stream()
-                .map(finding -> FindingText.of(finding, now, texts))
+                .map(finding -> FindingText.of(finding, now, advice))
                 .toList());
         banners.set(found.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
                 .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
-                .map(finding -> FindingText.of(finding, now, texts))
+                .map(finding -> FindingText.of(finding, now, advice))
                 .toList());
     }
 }

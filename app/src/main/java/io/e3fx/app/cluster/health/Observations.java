@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.health.Finding.Check;
 import io.e3fx.app.cluster.health.Finding.Severity;
+import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.session.connection.Validity;
 import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.session.members.MemberRoute;
@@ -26,12 +27,14 @@ import java.util.stream.Stream;
  *
  * @param history includes this poll
  * @param facts by member ID; a member has no entry until it has been probed
+ * @param causes by member name
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
 record Observations(
         ObservedCluster cluster,
         HealthHistory history,
         Map<String, MemberFacts> facts,
+        Map<String, KnownCause> causes,
         Optional<Validity> clientCertificate,
         boolean isQuorumDenied,
         Instant now) {
@@ -40,8 +43,7 @@ record Observations(
     private static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
     private static final int FREQUENT_ELECTIONS = 3;
-    private static final double QUOTA_WARNING = 0.8;
-    private static final double QUOTA_CRITICAL = 0.95;
+
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
     private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
 
@@ -93,7 +95,7 @@ record Observations(
             return Stream.empty();
         }
         return cluster.members().stream()
-                .filter(member -> usage(member) >= QUOTA_WARNING)
+                .filter(member -> usage(member) >= MemberFacts.QUOTA_WARNING)
                 .max(Comparator.comparingDouble(this::usage))
                 .stream()
                 .map(member -> new Finding.NearQuota(
@@ -101,7 +103,7 @@ record Observations(
                         member.dbSizeBytes().orElseThrow(),
                         member.dbSizeInUseBytes().orElseThrow(),
                         quotaBytes(member).orElseThrow(),
-                        usage(member) >= QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
+                        usage(member) >= MemberFacts.QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
     }
 
     private double usage(ObservedMember member) {
@@ -117,13 +119,17 @@ record Observations(
 
     private Stream<Finding> members() {
         return Stream.of(
-                        about(names(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
-                        about(names(Observations::isUnresponsive), Finding.Unresponsive::new),
+                        causes.entrySet().stream()
+                                .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
+                        about(unexplained(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
+                        about(unexplained(Observations::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         enteredOnly(),
-                        about(names(member -> member.observedState() == ObservedState.ISOLATED), Finding.Isolated::new),
                         about(
-                                names(member -> member.observedState() == ObservedState.UNSTARTED),
+                                unexplained(member -> member.observedState() == ObservedState.ISOLATED),
+                                Finding.Isolated::new),
+                        about(
+                                unexplained(member -> member.observedState() == ObservedState.UNSTARTED),
                                 Finding.Unstarted::new))
                 .flatMap(Function.identity());
     }
@@ -137,6 +143,7 @@ record Observations(
     private Stream<Finding> unreachable(MemberRoute.Kind route) {
         Predicate<ObservedMember> applies = member -> member.observedState() == ObservedState.UNREACHABLE
                 && !isUnresponsive(member)
+                && !causes.containsKey(member.name())
                 && member.route().kind() == route;
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
                         || !member.route().report().isRunning()))
@@ -172,6 +179,7 @@ record Observations(
                 history.dueRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
         return cluster.members().stream()
                 .filter(member -> member.observedState().isConnected()
+                        && !causes.containsKey(member.name())
                         && member.raftIndex().orElse(due) < due)
                 .map(member ->
                         new Finding.Lagging(member.name(), cluster.lag(member).orElseThrow()));
@@ -258,6 +266,10 @@ record Observations(
 
     private Optional<MemberFacts> facts(ObservedMember member) {
         return Optional.ofNullable(facts.get(member.id()));
+    }
+
+    private List<String> unexplained(Predicate<ObservedMember> symptom) {
+        return names(symptom.and(member -> !causes.containsKey(member.name())));
     }
 
     private List<String> names(Predicate<ObservedMember> condition) {

@@ -2,7 +2,9 @@ package io.e3fx.app.cluster.health;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
-import io.e3fx.app.cluster.members.MemberCards;
+import io.e3fx.app.cluster.maintenance.MaintenanceView;
+import io.e3fx.app.cluster.members.KnownCause;
+import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
@@ -13,9 +15,11 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.input.KeyCombination;
 
 /** The overview of the Cluster page, and the banners for critical findings above all other pages. Confined to the FX thread. */
 public final class OverviewTool implements Tool {
@@ -27,7 +31,8 @@ public final class OverviewTool implements Tool {
     private final HealthViewModel health;
 
     public static <M> Feature<M> feature(Function<M, MembersViewModel> members, Function<M, HealthViewModel> health) {
-        return Feature.live((page, of) -> new OverviewTool(page, members.apply(of), health.apply(of)));
+        return Feature.live(
+                (page, of) -> new OverviewTool(page, members.apply(of), health.apply(of)), MaintenanceTool.RECLAIM);
     }
 
     private OverviewTool(Page page, MembersViewModel members, HealthViewModel health) {
@@ -38,30 +43,26 @@ public final class OverviewTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        Button maintenance = button(
-                Icon.SETTINGS, "maintenance.title", "overview-maintenance", () -> commands.run(MaintenanceTool.OPEN));
-        Nodes.show(maintenance, page.session().maintenance().isPresent());
-        MemberCards cards = new MemberCards(
-                members,
-                url -> page.host().copy(url, page.text("copied.url")),
-                member -> panes.open("logs", member),
-                maintenance,
-                page.context().texts(),
-                page.context().clock());
-        page.scope().add(cards::close);
-        FindingsView findings = new FindingsView(
-                "findings", finding -> finding.offersReclaim() ? List.of(reclaim(commands)) : List.of());
-        OverviewView overview =
-                new OverviewView(health, findings, cards, page.context().texts());
+        MembersView table = new MembersView(page, members, member -> panes.open("logs", member));
+        Optional<MaintenanceView> maintenance = page.session()
+                .maintenance()
+                .map(operations ->
+                        new MaintenanceTool(page, members, operations, commands, () -> panes.open(ID)).view());
+
+        FindingsView findings = new FindingsView("findings", text -> {
+            if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {
+                return table.remedies(member, cause);
+            }
+            return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
+        });
+        OverviewView overview = new OverviewView(
+                health, findings, table, maintenance, page.context().texts());
         panes.addClusterSection(ID, page.text("page.overview"), overview);
 
-        FindingsView banners = new FindingsView(
-                "health-banners",
-                finding -> List.of(
-                        finding.offersReclaim()
-                                ? reclaim(commands)
-                                : button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID))));
-
+        FindingsView banners = new FindingsView("health-banners", finding -> {
+            Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
+            return finding.offersReclaim() ? List.of(reclaim(commands), show) : List.of(show);
+        });
         // Hide the banners on the overview, which already lists the same findings.
         Runnable update = () -> panes.banners()
                 .set(
@@ -74,8 +75,14 @@ public final class OverviewTool implements Tool {
     }
 
     private Node reclaim(CommandTable commands) {
-        return button(
+        Button reclaim = button(
                 Icon.REFRESH, "maintenance.RECLAIM", "reclaim-space", () -> commands.run(MaintenanceTool.RECLAIM));
+        reclaim.setText(reclaim.getText() + "  "
+                + KeyCombination.valueOf(MaintenanceTool.RECLAIM.shortcut().orElseThrow())
+                        .getDisplayText());
+        reclaim.disableProperty()
+                .bind(commands.enabledProperty(MaintenanceTool.RECLAIM).not());
+        return reclaim;
     }
 
     private Button button(Icon icon, String text, String id, Runnable action) {

@@ -1,10 +1,13 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.maintenance.MaintenanceView;
+import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -12,8 +15,8 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows the health findings and the topology. The findings area has a fixed size, so that a new finding cannot shift a
- * Kill button under the pointer.
+ * Shows the members above their health and maintenance. The findings area has a fixed size, so that a new finding
+ * cannot shift a Kill button under the pointer.
  */
 final class OverviewView extends BorderPane {
 
@@ -24,7 +27,12 @@ final class OverviewView extends BorderPane {
     private final Label explanation = Nodes.paragraph("", "remark");
     private final VBox summary = new VBox(verdict, explanation);
 
-    OverviewView(HealthViewModel health, FindingsView findings, Node topology, Texts texts) {
+    OverviewView(
+            HealthViewModel health,
+            FindingsView findings,
+            MembersView members,
+            Optional<MaintenanceView> maintenance,
+            Texts texts) {
         this.texts = texts;
         verdict.setId("health-verdict");
         verdict.setGraphic(new IconView(Icon.CHECK));
@@ -35,21 +43,43 @@ final class OverviewView extends BorderPane {
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "health");
         setMinSize(0, 0);
-        setCenter(topology);
+        setTop(members);
+        BorderPane body = new BorderPane();
+        body.setMinSize(0, 0);
+        setCenter(body);
+        maintenance.map(MaintenanceView::footer).ifPresent(this::setBottom);
+        Node panels = panels(
+                members,
+                maintenance.<Node>map(view -> view).orElse(Nodes.paragraph(texts.get("maintenance.v2"), "remark")));
         widthProperty()
                 .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
                 .subscribe(isNarrow -> {
                     // Re-add the children so that the findings come first in the Tab order.
-                    setCenter(null);
-                    setLeft(null);
-                    setTop(isNarrow ? scroll : null);
-                    setLeft(isNarrow ? null : scroll);
-                    setCenter(topology);
+                    body.getChildren().clear();
+                    body.setTop(isNarrow ? scroll : null);
+                    body.setLeft(isNarrow ? null : scroll);
+                    body.setCenter(panels);
                 });
         health.findingsProperty().subscribe(all -> {
             summarize(all);
             findings.show(all);
         });
+    }
+
+    private static Node panels(MembersView members, Node maintenance) {
+        VBox column = Nodes.column("overview-panels");
+        Node details = members.createDetails();
+        members.topology()
+                .visibleProperty()
+                .subscribe(isLocal -> column.getChildren()
+                        .setAll(
+                                isLocal
+                                        ? List.of(members.topology(), maintenance, details)
+                                        : List.of(details, maintenance)));
+        ScrollPane scroll = new ScrollPane(column);
+        scroll.setFitToWidth(true);
+        scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
+        return scroll;
     }
 
     private void summarize(List<FindingText> all) {

@@ -4,105 +4,162 @@ import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.page.Tool;
-import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextField;
 
-/** The maintenance section of the Cluster page, and its confirmations. Confined to the FX thread. */
-public final class MaintenanceTool implements Tool {
+/** Offers the maintenance operations, and explains and confirms each before it runs. Confined to the FX thread. */
+public final class MaintenanceTool {
 
-    private static final String ID = "maintenance";
-
-    /** Opens the pane. */
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.SETTINGS, AppCommand.Place.CLUSTER);
-
-    /** Compacts, defragments and disarms NOSPACE, after a confirmation. */
-    public static final AppCommand RECLAIM = new AppCommand("reclaimSpace", Icon.REFRESH, AppCommand.Place.CLUSTER);
+    /** Compacts, defragments and disarms NOSPACE. */
+    public static final AppCommand RECLAIM =
+            new AppCommand("reclaimSpace", Icon.REFRESH, "Shortcut+Shift+R", AppCommand.Place.CLUSTER);
 
     private final Page page;
-    private final MembersViewModel members;
+    private final Controls ui;
+    private final Runnable showProgress;
+    private final MaintenanceViewModel model;
+    private final MaintenanceView view;
 
-    public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
-        return Feature.live((page, of) -> new MaintenanceTool(page, members.apply(of)), OPEN, RECLAIM);
-    }
-
-    private MaintenanceTool(Page page, MembersViewModel members) {
+    /** {@code showProgress} opens the page that holds the {@link #view}. */
+    public MaintenanceTool(
+            Page page,
+            MembersViewModel members,
+            ClusterMaintenance maintenance,
+            CommandTable commands,
+            Runnable showProgress) {
         this.page = page;
-        this.members = members;
-    }
-
-    /** Adds the Maintenance section. If the API does not support it, the menu commands show a warning instead. */
-    @Override
-    public void addTo(CommandTable commands, ToolPanes panes) {
-        page.cluster()
-                .session()
-                .maintenance()
-                .ifPresentOrElse(
-                        maintenance -> {
-                            MaintenanceView view = view(maintenance, commands);
-                            page.scope().add(view::close);
-                            panes.addClusterSection(ID, page.text("maintenance.title"), view);
-                            commands.on(OPEN, () -> panes.open(ID));
-                        },
-                        () -> List.of(OPEN, RECLAIM)
-                                .forEach(command ->
-                                        commands.on(command, () -> page.host().warn(page.text("maintenance.v2")))));
-    }
-
-    private MaintenanceView view(ClusterMaintenance maintenance, CommandTable commands) {
+        this.showProgress = showProgress;
+        ui = page.controls("maintenance");
         PageContext context = page.context();
-        MaintenanceViewModel model = new MaintenanceViewModel(
+        model = new MaintenanceViewModel(
                 maintenance,
                 members.clusterProperty()::get,
                 context.background(),
                 context.texts(),
                 context.failureMessages());
-        commands.on(RECLAIM, () -> {
-            if (page.safeguard().mayMaintain()) {
-                commands.run(OPEN);
-                model.refresh(() -> confirmIfPossible(model, Action.RECLAIM));
-            }
-        });
-        // RECLAIM is omitted here, because the command palette already lists it as a menu command.
+        view = new MaintenanceView(model, this::confirm, ui);
+        var isReadOnly = page.safeguard().readOnlyProperty();
+        page.scope().add(model::cancel);
+        page.scope()
+                .onChange(
+                        () -> view.update(isReadOnly.get()),
+                        members.clusterProperty(),
+                        isReadOnly,
+                        model.progressProperty(),
+                        model.outcomeProperty());
+        commands.on(RECLAIM, () -> confirm(Action.RECLAIM)).enableWhen(RECLAIM, view.enabled(Action.RECLAIM));
+        // The palette already lists RECLAIM as a menu command.
         commands.offer(() -> Stream.of(Action.values())
-                .filter(action -> action != Action.RECLAIM)
                 .filter(action ->
-                        action.isRead() || !page.safeguard().readOnlyProperty().get())
-                .map(action -> new PaletteAction(
-                        page.text("maintenance.title"), page.text("maintenance." + action + ".title"), () -> {
-                            commands.run(OPEN);
-                            model.refresh(() -> confirmIfPossible(model, action));
-                        }))
+                        action != Action.RECLAIM && view.enabled(action).getValue())
+                .map(action -> new PaletteAction(ui.text("title"), ui.text(action + ".title"), () -> confirm(action)))
                 .toList());
-        return new MaintenanceView(
-                model, page.safeguard().readOnlyProperty(), action -> confirm(model, action), context.texts());
     }
 
-    private void confirmIfPossible(MaintenanceViewModel model, Action action) {
-        if (model.isPossible(action)) {
-            confirm(model, action);
-        } else {
-            page.host().warn(page.text("palette.notPossible", page.text("maintenance." + action + ".title")));
+    public MaintenanceView view() {
+        return view;
+    }
+
+    private void confirm(Action action) {
+        if (!action.isRead() && !page.safeguard().mayMaintain()) {
+            return;
+        }
+        Form form = page.form(action.isRead() ? Icon.SAVE : Icon.WARNING, "maintenance." + action);
+        Runnable operation = switch (action) {
+            case RECLAIM -> reclaim(form);
+            case COMPACT -> compact(form);
+            case SNAPSHOT -> snapshot(form);
+            case MOVE_LEADER -> moveLeader(form);
+            case DEFRAGMENT -> model::defragment;
+            case DISARM -> model::disarm;
+        };
+        if (action == Action.DEFRAGMENT || action == Action.DISARM) {
+            form.cautious();
+        }
+        Runnable start = () -> {
+            // This also takes the focus from the button, which would pass it on when it is disabled.
+            showProgress.run();
+            operation.run();
+        };
+        form.paragraph(model.caveat(action))
+                .confirm(
+                        action.isRead()
+                                ? start
+                                : () -> page.safeguard().confirmIfProduction(ui.text(action + ".title"), start));
+    }
+
+    private Runnable reclaim(Form form) {
+        long revision = model.newestIndex();
+        for (String step : List.of("compact", "defragment", "disarm")) {
+            form.paragraph(ui.text("RECLAIM.step." + step, Texts.number(revision)));
+        }
+        if (page.cluster().kubernetesGuard().state() == KubernetesGuard.State.GUARDING) {
+            form.paragraph(ui.text("RECLAIM.kubernetes"));
+        }
+        form.destructive().possibleIf(model.members().missingVoters().isEmpty());
+        return () -> model.reclaim(revision);
+    }
+
+    private Runnable compact(Form form) {
+        TextField typed = ui.id("typed", new TextField(Long.toString(model.newestIndex())));
+        form.destructive()
+                .input(ui.text("COMPACT.field", typed.getText()), typed)
+                .check(() -> revision(typed) > 0 && revision(typed) <= model.newestIndex()
+                        ? Optional.empty()
+                        : Optional.of(ui.text("COMPACT.wrong", Long.toString(model.newestIndex()))));
+        return () -> model.compact(revision(typed));
+    }
+
+    private static long revision(TextField typed) {
+        try {
+            return Long.parseLong(typed.getText().strip());
+        } catch (NumberFormatException _) {
+            return 0;
         }
     }
 
-    private void confirm(MaintenanceViewModel model, Action action) {
-        String what = page.text("maintenance." + action + ".title");
-        new MaintenanceDialog(page.host().window(), action, model, page.context(), work -> {
-                    if (action.isRead()) {
-                        work.run();
-                    } else {
-                        page.safeguard().confirmIfProduction(what, work);
-                    }
-                })
-                .show();
+    private Runnable snapshot(Form form) {
+        LocalDate today = LocalDate.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
+        PathField file = new PathField("maintenance-typed", ui.texts());
+        file.typed()
+                .setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db")
+                        .toString());
+        file.typed().setAccessibleText(ui.text("SNAPSHOT.field"));
+        file.addChooser("connect.choose", () -> file.saveFile(page.host().window()));
+        form.input(ui.text("SNAPSHOT.field"), file)
+                .focusing(file.typed())
+                .require(file.typed(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"));
+        return () -> model.snapshot(file.path().orElseThrow());
+    }
+
+    private Runnable moveLeader(Form form) {
+        ComboBox<ObservedMember> next =
+                ui.choice("MOVE_LEADER.field", model.members().leaderCandidates(), ObservedMember::name);
+        form.input(ui.text("MOVE_LEADER.field"), next)
+                .require(
+                        next,
+                        () -> next.getValue() != null
+                                && model.members().leaderCandidates().stream()
+                                        .anyMatch(member -> member.id()
+                                                .equals(next.getValue().id())),
+                        ui.text("MOVE_LEADER.wrong"));
+        return () -> model.moveLeader(next.getValue());
     }
 }

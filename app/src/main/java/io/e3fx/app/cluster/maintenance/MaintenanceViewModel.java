@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.maintenance;
 
+import io.e3fx.app.cluster.members.MemberAppearance;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
-import io.e3fx.app.session.maintenance.ClusterMaintenance.Overview;
 import io.e3fx.app.session.maintenance.MaintenanceMembers;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
@@ -15,7 +15,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.text.Sizes;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,10 +26,10 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
-/** Polls the members' database status and runs one maintenance operation at a time. Confined to the FX thread. */
-public final class MaintenanceViewModel implements AutoCloseable {
+/** Runs one maintenance operation at a time. Confined to the FX thread. */
+final class MaintenanceViewModel {
 
-    public enum Action {
+    enum Action {
         RECLAIM,
         COMPACT,
         DEFRAGMENT,
@@ -39,7 +38,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         DISARM;
 
         /** Whether the operation leaves the cluster unchanged. */
-        public boolean isRead() {
+        boolean isRead() {
             return this == SNAPSHOT;
         }
 
@@ -56,13 +55,12 @@ public final class MaintenanceViewModel implements AutoCloseable {
      * @param share the completed fraction, from 0 to 1
      * @param isCancelling whether cancellation was requested
      */
-    public record Progress(Action action, String member, double share, boolean isCancelling) {}
+    record Progress(Action action, String member, double share, boolean isCancelling) {}
 
     private interface Operation {
         Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
     }
 
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int NOT_IMPLEMENTED = 501;
 
     private final ClusterMaintenance maintenance;
@@ -70,19 +68,13 @@ public final class MaintenanceViewModel implements AutoCloseable {
     private final Background background;
     private final Texts texts;
     private final FailureMessages failureMessages;
-    private final ReadOnlyObjectWrapper<Overview> overview = new ReadOnlyObjectWrapper<>(Overview.NOTHING);
+
     private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
-    private boolean isWatched;
-    private boolean isPolling;
-    private volatile boolean isEnded;
 
-    /**
-     * Creates the model without starting to poll.
-     *
-     * @param cluster supplies the latest state of the members
-     */
-    public MaintenanceViewModel(
+    private volatile boolean isCancelled;
+
+    MaintenanceViewModel(
             ClusterMaintenance maintenance,
             Supplier<ObservedCluster> cluster,
             Background background,
@@ -95,75 +87,34 @@ public final class MaintenanceViewModel implements AutoCloseable {
         this.failureMessages = failureMessages;
     }
 
-    /** The status that the members last reported. */
-    public ReadOnlyObjectProperty<Overview> overviewProperty() {
-        return overview.getReadOnlyProperty();
-    }
-
     /** The progress of the running operation, if any. */
-    public ReadOnlyObjectProperty<Optional<Progress>> progressProperty() {
+    ReadOnlyObjectProperty<Optional<Progress>> progressProperty() {
         return progress.getReadOnlyProperty();
     }
 
     /** Describes the result of the last operation; empty before the first one and while one is running. */
-    public ReadOnlyStringProperty outcomeProperty() {
+    ReadOnlyStringProperty outcomeProperty() {
         return outcome.getReadOnlyProperty();
     }
 
-    /** Starts or stops polling the members. */
-    public void watch(boolean isWanted) {
-        isWatched = isWanted;
-        if (isWanted && !isPolling) {
-            poll();
-        }
-    }
-
-    private void poll() {
-        isPolling = true;
-        ObservedCluster now = cluster.get();
-        background.poll(
-                () -> maintenance.readOverview(now),
-                () -> background.mailbox().postAfter(POLL_INTERVAL, this::pollAgain),
-                overview::set,
-                _ -> {});
-    }
-
-    void refresh(Runnable then) {
-        ObservedCluster now = cluster.get();
-        background.run(() -> maintenance.readOverview(now), result -> {
-            overview.set(result);
-            then.run();
-        });
-    }
-
-    private void pollAgain() {
-        isPolling = false;
-        watch(isWatched);
-    }
-
     /** Whether the operation's preconditions hold and no other operation is running. */
-    public boolean isPossible(Action action) {
+    boolean isPossible(Action action) {
         if (progress.get().isPresent()) {
             return false;
         }
         return switch (action) {
-            case RECLAIM -> newestIndex() > 0 && !overview.get().isRejected();
+            case RECLAIM -> newestIndex() > 0 && !members().isDenied();
             case COMPACT, DEFRAGMENT ->
-                overview.get().hasStatus() && !members().ready().isEmpty();
+                members().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
-                overview.get().hasStatus() && !members().snapshotSources(false).isEmpty();
+                members().hasStatus() && !members().snapshotSources(false).isEmpty();
             case MOVE_LEADER ->
-                overview.get().hasStatus() && !leaderCandidates().isEmpty();
-            case DISARM -> !overview.get().alarms().isEmpty();
+                members().hasStatus() && !members().leaderCandidates().isEmpty();
+            case DISARM -> !members().alarms().isEmpty();
         };
     }
 
-    /** The members that leadership can be transferred to. */
-    public List<ObservedMember> leaderCandidates() {
-        return members().leaderCandidates();
-    }
-
-    private MaintenanceMembers members() {
+    MaintenanceMembers members() {
         return new MaintenanceMembers(cluster.get());
     }
 
@@ -184,43 +135,26 @@ public final class MaintenanceViewModel implements AutoCloseable {
         };
     }
 
-    /** Whether all voters are available, as reclaiming space requires. */
-    boolean hasAllVoters() {
-        return members().missingVoters().isEmpty();
-    }
-
     private String skipped(List<ObservedMember> skipped) {
         return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
     }
 
     private String withReasons(List<ObservedMember> members) {
         return members.stream()
-                .map(member -> texts.get("maintenance.skipped.member", member.name(), role(member)))
+                .map(member -> texts.get(
+                        "maintenance.skipped.member",
+                        member.name(),
+                        MemberAppearance.of(member, texts).word()))
                 .collect(Collectors.joining(", "));
     }
 
-    /** Describes the member's role, or explains why the role is unavailable. */
-    String role(ObservedMember member) {
-        return texts.get(
-                switch (member.observedState()) {
-                    case LEADER -> "role.leader";
-                    case FOLLOWER -> member.isLearner() ? "role.learner" : "role.follower";
-                    case ROLE_UNKNOWN -> member.isLearner() ? "role.learner" : "role.unknown";
-                    case LEADERLESS -> "role.leaderless";
-                    case ISOLATED -> "role.isolated";
-                    case DOWN -> "role.down";
-                    case UNREACHABLE -> "role.unreachable";
-                    case UNSTARTED -> "role.unstarted";
-                });
-    }
-
     /** The latest revision, which is the upper limit for compaction. */
-    public long newestIndex() {
+    long newestIndex() {
         return cluster.get().etcdIndex().orElse(0);
     }
 
     /** Discards the key history before this revision. */
-    public void compact(long index) {
+    void compact(long index) {
         start(
                 Action.COMPACT,
                 _ -> maintenance.compact(index),
@@ -228,7 +162,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /** Compacts to this revision, defragments each member and disarms NOSPACE. */
-    public void reclaim(long revision) {
+    void reclaim(long revision) {
         List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
         ObservedCluster members = cluster.get();
         start(
@@ -243,7 +177,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /** Defragments the voters that are connected to the leader. */
-    public void defragment() {
+    void defragment() {
         List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
         ObservedCluster members = cluster.get();
         start(
@@ -253,13 +187,13 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /** Saves the database in a file. */
-    public void snapshot(Path file) {
+    void snapshot(Path file) {
         ObservedCluster members = cluster.get();
         start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
     }
 
     /** Transfers leadership to this member. */
-    public void moveLeader(ObservedMember next) {
+    void moveLeader(ObservedMember next) {
         ObservedCluster members = cluster.get();
         start(
                 Action.MOVE_LEADER,
@@ -268,21 +202,15 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /** Disarms all active alarms. */
-    public void disarm() {
-        var alarms = overview.get().alarms();
+    void disarm() {
+        var alarms = members().alarms();
         start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
     }
 
     /** Cancels the operation after its current step. */
-    public void cancel() {
-        isEnded = true;
+    void cancel() {
+        isCancelled = true;
         progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
-    }
-
-    @Override
-    public void close() {
-        isWatched = false;
-        isEnded = true;
     }
 
     /**
@@ -291,7 +219,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
      * @param done describes what was completed, even if the operation stopped early
      */
     private void start(Action action, Operation work, Supplier<String> done) {
-        isEnded = false;
+        isCancelled = false;
         outcome.set("");
         progress.set(Optional.of(new Progress(action, "", 0, false)));
         FxBatch<Progress> steps = FxBatch.throttled(background.mailbox(), updates -> {
@@ -312,7 +240,6 @@ public final class MaintenanceViewModel implements AutoCloseable {
     private void finish(String report) {
         progress.set(Optional.empty());
         outcome.set(report);
-        refresh(() -> {});
     }
 
     private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
@@ -385,12 +312,12 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
         @Override
         public boolean isCancelled() {
-            return isEnded;
+            return isCancelled;
         }
 
         @Override
         public void at(String member, double share) {
-            updates.add(new Progress(action, member, share, isEnded));
+            updates.add(new Progress(action, member, share, isCancelled));
         }
     }
 }

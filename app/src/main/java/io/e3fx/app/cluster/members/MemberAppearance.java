@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -12,38 +13,43 @@ import java.util.List;
 import javafx.scene.Node;
 
 /** The icon, text and colour for a member's role or state. */
-record MemberAppearance(Icon icon, String word, String styleClass) {
+public record MemberAppearance(Icon icon, String word, String styleClass) {
 
-    private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "down", "starting", "leaderless");
+    private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "neutral", "degraded", "down");
 
     static MemberAppearance of(MembersViewModel.Card card, Texts texts, Instant now) {
         if (card.isProcess(ProcessState.Stopping.class)) {
-            return new MemberAppearance(Icon.STARTING, texts.get("role.stopping"), "starting");
+            return new MemberAppearance(Icon.STARTING, texts.get("role.stopping"), "degraded");
         }
         if (card.isStarting()) {
-            return new MemberAppearance(Icon.STARTING, texts.get("role.starting"), "starting");
+            return new MemberAppearance(Icon.STARTING, texts.get("role.starting"), "degraded");
         }
         if (card.isProcess(ProcessState.Paused.class)) {
-            return new MemberAppearance(Icon.STALE, texts.get("role.paused"), "down");
+            return new MemberAppearance(Icon.STALE, texts.get("role.paused"), "degraded");
         }
         if (card.failure().isPresent()) {
             return new MemberAppearance(Icon.DOWN, texts.get("role.failed"), "down");
         }
-        if (card.member().isLearner() && card.member().observedState().isConnected()) {
-            return new MemberAppearance(Icon.FOLLOWER, texts.get("role.learner"), "starting");
+        ObservedState state = card.member().observedState();
+        boolean isDown = state == ObservedState.DOWN
+                || (state == ObservedState.UNREACHABLE && card.process().isPresent());
+        return isDown ? down(card, texts, now) : of(card.member(), texts);
+    }
+
+    /** The appearance that follows from the member's responses, without regard to its process. */
+    public static MemberAppearance of(ObservedMember member, Texts texts) {
+        if (member.isLearner() && member.observedState().isConnected()) {
+            return new MemberAppearance(Icon.FOLLOWER, texts.get("role.learner"), "neutral");
         }
-        return switch (card.member().observedState()) {
+        return switch (member.observedState()) {
             case LEADER -> new MemberAppearance(Icon.LEADER, texts.get("role.leader"), "leader");
             case FOLLOWER -> new MemberAppearance(Icon.FOLLOWER, texts.get("role.follower"), "follower");
             case ROLE_UNKNOWN -> new MemberAppearance(Icon.FOLLOWER, texts.get("role.unknown"), "follower");
-            case LEADERLESS -> new MemberAppearance(Icon.STALE, texts.get("role.leaderless"), "leaderless");
-            case ISOLATED -> new MemberAppearance(Icon.STALE, texts.get("role.isolated"), "leaderless");
-            case UNSTARTED -> new MemberAppearance(Icon.STARTING, texts.get("role.unstarted"), "starting");
-            case UNREACHABLE ->
-                card.process().isPresent()
-                        ? down(card, texts, now)
-                        : new MemberAppearance(Icon.STALE, texts.get("role.unreachable"), "starting");
-            case DOWN -> down(card, texts, now);
+            case LEADERLESS -> new MemberAppearance(Icon.STALE, texts.get("role.leaderless"), "degraded");
+            case ISOLATED -> new MemberAppearance(Icon.STALE, texts.get("role.isolated"), "degraded");
+            case UNSTARTED -> new MemberAppearance(Icon.STARTING, texts.get("role.unstarted"), "degraded");
+            case UNREACHABLE -> new MemberAppearance(Icon.STALE, texts.get("role.unreachable"), "neutral");
+            case DOWN -> new MemberAppearance(Icon.DOWN, texts.get("role.down"), "down");
         };
     }
 
@@ -69,6 +75,7 @@ record MemberAppearance(Icon icon, String word, String styleClass) {
 
     /** Adds this appearance's style class to the node, and removes the style classes of other appearances. */
     void style(Node node) {
+        Nodes.style(node, "member-state", true);
         STYLE_CLASSES.forEach(name -> Nodes.style(node, name, name.equals(styleClass)));
     }
 }

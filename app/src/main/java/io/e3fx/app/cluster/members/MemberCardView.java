@@ -6,11 +6,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -23,7 +20,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** A member's card: its role as icon, text and colour, its address and indexes, and buttons if it is local. */
+/** A local member's card: its role as icon, text and colour, its address, and its commands. */
 final class MemberCardView extends VBox {
 
     private static final String NOTHING = "\u2013";
@@ -43,13 +40,7 @@ final class MemberCardView extends VBox {
     private final Button wipe;
     private final MemberMenu menu;
     private final Label failure = Nodes.label("", "member-failure");
-    private final HBox stats;
-    private final Label term = Nodes.label(NOTHING, "stat-value");
-    private final Label raftIndex = Nodes.label(NOTHING, "stat-value");
     private final FaultBadge faults;
-    private final Label lag = Nodes.label(NOTHING, "stat-value");
-    private final Label etcdIndex = Nodes.label(NOTHING, "stat-value");
-    private final Label latency = Nodes.label(NOTHING, "stat-value");
 
     MemberCardView(
             String memberName,
@@ -114,13 +105,7 @@ final class MemberCardView extends VBox {
         HBox head = new HBox(glyph, words);
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("member-head");
-        stats = new HBox(
-                stat("member.term", term),
-                stat("member.raftIndex", raftIndex),
-                stat("member.lag", lag),
-                stat("member.etcdIndex", etcdIndex),
-                stat("member.latency", latency));
-        stats.getStyleClass().add("member-stats");
+
         faults = new FaultBadge(
                 _ -> {
                     // The Heal button is about to disappear. Move the focus now, or it would jump to the next member's
@@ -129,7 +114,7 @@ final class MemberCardView extends VBox {
                     run.accept(MemberCommand.HEAL, memberName);
                 },
                 texts);
-        getChildren().addAll(head, stats, failure, wipe, faults);
+        getChildren().addAll(head, failure, wipe, faults);
         setFocusTraversable(false);
     }
 
@@ -137,7 +122,7 @@ final class MemberCardView extends VBox {
         return memberName;
     }
 
-    void show(MembersViewModel.Card card, OptionalLong lagEntries, List<InjectedFault> injected) {
+    void show(MembersViewModel.Card card, List<InjectedFault> injected) {
         ObservedMember member = card.member();
         MemberAppearance appearance = MemberAppearance.of(card, texts, clock.instant());
         appearance.style(this);
@@ -145,15 +130,12 @@ final class MemberCardView extends VBox {
         role.setText(appearance.word());
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
         copy.setDisable(member.clientUrl().isEmpty());
-        term.setText(text(member.raftTerm()));
-        raftIndex.setText(text(member.raftIndex()));
-        lag.setText(text(lagEntries));
+
         faults.show(injected, clock.instant());
-        etcdIndex.setText(text(member.etcdIndex()));
-        latency.setText(member.latency().map(MemberCardView::millis).orElse(NOTHING));
+
         failure.setText(card.failure().orElse(""));
         Nodes.show(failure, card.failure().isPresent());
-        Nodes.show(stats, card.failure().isEmpty());
+
         showButtons(card);
         setAccessibleText(texts.get("member.accessible", memberName, appearance.word(), url.getText()));
     }
@@ -181,21 +163,5 @@ final class MemberCardView extends VBox {
             menu.requestFocus();
         }
         button.setDisable(!isEnabled);
-    }
-
-    private VBox stat(String name, Label value) {
-        value.setId(name.replace('.', '-') + "-" + memberName.toLowerCase(Locale.ROOT));
-        VBox stat = new VBox(value, Nodes.label(texts.get(name), "stat-name"));
-        stat.getStyleClass().add("stat");
-        HBox.setHgrow(stat, Priority.ALWAYS);
-        return stat;
-    }
-
-    private static String text(OptionalLong number) {
-        return number.isPresent() ? Texts.number(number.getAsLong()) : NOTHING;
-    }
-
-    private static String millis(Duration duration) {
-        return duration.toMillis() < 1 ? "< 1 ms" : duration.toMillis() + " ms";
     }
 }

@@ -4,7 +4,9 @@ import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -63,6 +65,16 @@ public final class MembersViewModel {
     /** Whether any member is on this machine, so that it can be started and stopped. */
     public boolean isLocal() {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
+    }
+
+    /** Why local members are impaired, by name and in that order. */
+    public Map<String, KnownCause> knownCauses() {
+        Map<String, KnownCause> causes = new TreeMap<>();
+        for (Card card : cards.get()) {
+            KnownCause.of(card, faults.get(), actions)
+                    .ifPresent(cause -> causes.put(card.member().name(), cause));
+        }
+        return causes;
     }
 
     /** Applies the newest of the given poll results. */

@@ -23,8 +23,8 @@ final class TopologyPane extends Region {
     private static final double MIN_GAP = 130;
     private static final double MAX_GAP = 260;
     private static final double ROW_GAP = 44;
-    private static final double WIDE_ROW_GAP = 110;
-    private static final double ANCHOR_Y = 60;
+    private static final double WIDE_ROW_GAP = 56;
+    private static final double ANCHOR_Y = 34;
 
     private final Function<String, MemberCardView> newCard;
     private final Consumer<String> heal;
@@ -58,7 +58,6 @@ final class TopologyPane extends Region {
             cards.get(i)
                     .show(
                             shown.get(i),
-                            cluster.lag(shown.get(i).member()),
                             faults.stream()
                                     .filter(fault -> fault.member().equals(name))
                                     .toList());

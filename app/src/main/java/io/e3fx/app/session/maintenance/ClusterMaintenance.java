@@ -10,49 +10,11 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Runs maintenance operations on the members. Methods block, possibly for minutes. Thread-safe. */
 public final class ClusterMaintenance {
-
-    /**
-     * A member and its database status. Immutable.
-     *
-     * @param status absent if the member does not respond or denies this user
-     */
-    public record MemberReport(ObservedMember member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
-
-    /**
-     * The database status of all members. Immutable.
-     *
-     * @param isRejected whether a member rejected the status request
-     */
-    public record Overview(List<MemberReport> members, boolean isRejected) {
-
-        /** The overview before the first request. */
-        public static final Overview NOTHING = new Overview(List.of(), false);
-
-        public Overview {
-            members = List.copyOf(members);
-        }
-
-        /** The alarms of all members. */
-        public List<Alarm> alarms() {
-            return members.stream()
-                    .flatMap(report -> report.status().stream())
-                    .flatMap(status -> status.alarms().stream())
-                    .distinct()
-                    .toList();
-        }
-
-        /** Whether any member has reported its status to this user. */
-        public boolean hasStatus() {
-            return members.stream().anyMatch(report -> report.status().isPresent());
-        }
-    }
 
     /** Receives the progress of a long operation and can cancel it. Called on the operation's thread. */
     public interface Monitor {
@@ -111,8 +73,6 @@ public final class ClusterMaintenance {
 
     /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
     public interface Quotas {
-        /** Returns the last known quota without blocking. */
-        OptionalLong cached(ObservedMember member);
 
         /** Reads the quota from the member. */
         OptionalLong read(ObservedMember member) throws InterruptedException;
@@ -123,40 +83,12 @@ public final class ClusterMaintenance {
     }
 
     private final Maintenance maintenance;
-    private final Maintenance polls;
+
     private final Quotas quotas;
 
-    /**
-     * Uses separate clients for operations and for status requests.
-     *
-     * @param polls sends status requests, with short timeouts
-     */
-    public ClusterMaintenance(Maintenance maintenance, Maintenance polls, Quotas quotas) {
+    public ClusterMaintenance(Maintenance maintenance, Quotas quotas) {
         this.quotas = quotas;
         this.maintenance = maintenance;
-        this.polls = polls;
-    }
-
-    /** Requests the status of every member that is up. */
-    public Overview readOverview(ObservedCluster cluster) {
-        List<MemberReport> members = new ArrayList<>();
-        boolean isRejected = false;
-        for (ObservedMember member : cluster.members()) {
-            Optional<Maintenance.Status> status = Optional.empty();
-            try {
-                if (member.observedState().isUp()) {
-                    status = Optional.of(polls.status(endpoint(member)));
-                }
-            } catch (RejectedException _) {
-                isRejected = true;
-            } catch (EtcdException _) {
-                // The member is listed without a status.
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-            members.add(new MemberReport(member, status, quotas.cached(member)));
-        }
-        return new Overview(members, isRejected);
     }
 
     /** Compacts the history before the given revision. Also succeeds if it is already compacted. */

@@ -3,6 +3,7 @@ package io.e3fx.app.session.maintenance;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,26 @@ public record MaintenanceMembers(ObservedCluster cluster) {
         return cluster.voters().stream()
                 .filter(member -> member.observedState().isConnected())
                 .sorted(Comparator.comparing(member -> member.observedState() == ObservedState.LEADER))
+                .toList();
+    }
+
+    /** Whether any member has reported its status to this user. */
+    public boolean hasStatus() {
+        return cluster.members().stream().anyMatch(member -> member.status().isPresent());
+    }
+
+    /** Whether a member responds, but denies this user its status. */
+    public boolean isDenied() {
+        return cluster.members().stream()
+                .anyMatch(member ->
+                        member.observedState().isUp() && member.status().isEmpty());
+    }
+
+    public List<Alarm> alarms() {
+        return cluster.members().stream()
+                .flatMap(member -> member.status().stream())
+                .flatMap(status -> status.alarms().stream())
+                .distinct()
                 .toList();
     }
 

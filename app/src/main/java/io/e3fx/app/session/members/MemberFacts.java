@@ -10,4 +10,10 @@ import java.util.OptionalLong;
  * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
  * @param certificate the validity of the certificate presented at the client URL
  */
-public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {}
+public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {
+
+    /** The share of the quota from which a database is reported as nearly full. */
+    public static final double QUOTA_WARNING = 0.8;
+
+    public static final double QUOTA_CRITICAL = 0.95;
+}

@@ -210,7 +210,7 @@ public final class MemberPollLoop implements Runnable {
                                 .filter(Maintenance.Status::isLearner)
                                 .isPresent(),
                 stats.value().status(),
-                new MemberRoute(location.route(), member.clientUrls(), MemberRoute.Report.NONE));
+                new MemberRoute(location.route(), member.clientUrls(), member.peerUrls(), MemberRoute.Report.NONE));
     }
 
     /**

@@ -9,13 +9,14 @@ import java.util.List;
  * @param advertised the member's client URLs, for display only: they may lead to another server
  * @param report what other members say about it while it does not respond
  */
-public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
+public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, Report report) {
 
     /** The route of a member that responds at its advertised URL. */
-    static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), Report.NONE);
+    static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), List.of(), Report.NONE);
 
     public MemberRoute {
         advertised = List.copyOf(advertised);
+        peerUrls = List.copyOf(peerUrls);
     }
 
     /** Which addresses are used for a member. */

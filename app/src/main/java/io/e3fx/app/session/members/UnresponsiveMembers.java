@@ -113,6 +113,6 @@ final class UnresponsiveMembers {
                         : Optional.empty(),
                 member.isLearner(),
                 Optional.empty(),
-                new MemberRoute(location.route(), member.clientUrls(), report));
+                new MemberRoute(location.route(), member.clientUrls(), member.peerUrls(), report));
     }
 }

@@ -92,8 +92,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 
         health = new HealthViewModel(session, context.texts(), context.clock());
-        Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
-        subscriptions.add(members.clusterProperty().subscribe(checkHealth));
+        Runnable checkHealth =
+                () -> health.accept(members.clusterProperty().get(), members.knownCauses(), status.get());
+        subscriptions.add(members.cardsProperty().subscribe(checkHealth));
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 

@@ -4,7 +4,6 @@ import io.e3fx.app.cluster.auth.AccountsTool;
 import io.e3fx.app.cluster.health.MemberComparisonTool;
 import io.e3fx.app.cluster.health.OverviewTool;
 import io.e3fx.app.cluster.leases.LeasesTool;
-import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MemberPaletteTool;
 import io.e3fx.app.cluster.timeline.TimelineTool;
 import io.e3fx.app.cluster.usage.StorageTool;
@@ -35,7 +34,6 @@ public final class Tools {
             TimelineTool.feature(ClusterViewModel::timeline),
             ExperimentsTool.feature(ClusterViewModel::experiments, ClusterViewModel::timeline),
             MemberComparisonTool.feature(ClusterViewModel::members),
-            MaintenanceTool.feature(ClusterViewModel::members),
             LogsTool.feature(ClusterViewModel::members),
             LeasesTool.feature(),
             AccountsTool.feature(),

@@ -22,6 +22,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -205,7 +206,7 @@ class ObservationsTest {
                 b.downSince(),
                 false,
                 b.status(),
-                new MemberRoute(route, List.of(URI.create("http://localhost:2379")), report));
+                new MemberRoute(route, List.of(URI.create("http://localhost:2379")), List.of(), report));
     }
 
     /** Returns the findings for one poll, and checks that each has a title and a remedy. */
@@ -215,7 +216,7 @@ class ObservationsTest {
         history = history.after(cluster, now);
         var facts = Stream.of(members)
                 .collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
-        List<Finding> findings = new Observations(cluster, history, facts, client, false, now).findings();
+        List<Finding> findings = new Observations(cluster, history, facts, Map.of(), client, false, now).findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load());
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));

@@ -10,7 +10,6 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -60,7 +59,6 @@ class MemberCardViewTest {
         card.show(
                 new MembersViewModel.Card(
                         FakeMaintenance.member(1, ObservedState.DOWN), Optional.of(process), Optional.empty()),
-                OptionalLong.empty(),
                 List.of());
         card.applyCss();
         card.layout();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterMaintenanceTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
-    private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members, members);
+    private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members);
     private final ObservedCluster cluster = new ObservedCluster(
             List.of(
                     member(1, ObservedState.LEADER),
@@ -92,11 +92,7 @@ class ClusterMaintenanceTest {
     @Test
     void reportsPermissionDenied() {
         members.rejects = true;
-        ClusterMaintenance.Overview overview = maintenance.readOverview(cluster);
-        assertThat(overview.isRejected()).isTrue();
-        assertThat(overview.members())
-                .hasSize(4)
-                .allMatch(reported -> reported.status().isEmpty());
+
         assertThatThrownBy(() -> maintenance.compact(3)).isInstanceOf(RejectedException.class);
     }
 

@@ -112,11 +112,6 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     }
 
     @Override
-    public OptionalLong cached(ObservedMember member) {
-        return quotaBytes;
-    }
-
-    @Override
     public OptionalLong read(ObservedMember member) {
         return quotaBytes;
     }

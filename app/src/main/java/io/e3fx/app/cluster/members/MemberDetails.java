@@ -1,0 +1,77 @@
+package io.e3fx.app.cluster.members;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.icons.Icon;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.VBox;
+
+/** The selected member's numbers, and its ID and URLs in full, for copying. */
+final class MemberDetails extends VBox {
+
+    private final ObservableValue<MemberRow> shown;
+    private final Controls ui;
+    private final PageHost host;
+
+    MemberDetails(ObservableValue<Optional<MemberRow>> selected, Page page) {
+        shown = selected.map(row -> row.orElse(null));
+        ui = page.controls("members");
+        host = page.host();
+        GridPane stats = Nodes.grid(7);
+        stats.addRow(
+                0,
+                stat("bytes", row -> MemberRow.size(row.member().dbSizeBytes())),
+                stat("inUse", row -> MemberRow.size(row.member().dbSizeInUseBytes())),
+                stat("quota", MemberRow::quota),
+                stat("term", row -> MemberRow.number(row.member().raftTerm())),
+                stat("raftIndex", row -> MemberRow.number(row.member().raftIndex())),
+                stat("etcdIndex", row -> MemberRow.number(row.member().etcdIndex())),
+                stat("latency", MemberRow::latency));
+        GridPane addresses = Nodes.grid(2);
+        addresses.addRow(
+                0,
+                copyable("id", row -> row.member().id()),
+                copyable(
+                        "endpoint",
+                        row -> row.member().clientUrl().map(Object::toString).orElse(MemberRow.NOTHING)));
+        addresses.addRow(1, copyable("clientUrls", MemberRow::clientUrls), copyable("peerUrls", MemberRow::peerUrls));
+        getStyleClass().add("overview-panel");
+        getChildren()
+                .addAll(
+                        value(
+                                "selected",
+                                row -> ui.text("selected", row.member().name()),
+                                "section-title"),
+                        stats,
+                        addresses);
+        Nodes.shownWhen(this, selected.map(Optional::isPresent));
+    }
+
+    private Node stat(String name, Function<MemberRow, String> text) {
+        return new VBox(Nodes.label(ui.text("column." + name), "stat-name"), value(name, text, "stat-value"));
+    }
+
+    private Node copyable(String name, Function<MemberRow, String> text) {
+        String title = ui.text("column." + name);
+        Label value = value(name, text, "member-url");
+        Button copy = Nodes.iconButton(
+                Icon.COPY, ui.text("copy", title), () -> host.copy(value.getText(), title), Styles.SMALL);
+        copy.visibleProperty().bind(value.textProperty().isNotEqualTo(MemberRow.NOTHING));
+        return new VBox(Nodes.label(title, "stat-name"), Nodes.row("member-address", value, copy));
+    }
+
+    private Label value(String name, Function<MemberRow, String> text, String styleClass) {
+        Label label = ui.id(name, Nodes.paragraph("", styleClass));
+        label.textProperty().bind(shown.map(text).orElse(""));
+        return label;
+    }
+}

@@ -1,0 +1,91 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.text.Sizes;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** The displayed facts of one member. A fact that the member has not reported is never estimated. */
+record MemberRow(
+        ObservedMember member,
+        MemberAppearance appearance,
+        OptionalLong lag,
+        Optional<MemberFacts> facts,
+        Texts texts) {
+
+    static final String NOTHING = "\u2013";
+
+    /** A learner is named as one even while it is unavailable. */
+    String role() {
+        String learner = texts.get("role.learner");
+        return member.isLearner() && !appearance.word().equals(learner)
+                ? learner + " \u00b7 " + appearance.word()
+                : appearance.word();
+    }
+
+    String version() {
+        return member.status().map(status -> status.version()).orElse(NOTHING);
+    }
+
+    String clientUrls() {
+        return urls(member.route().advertised());
+    }
+
+    String peerUrls() {
+        return urls(member.route().peerUrls());
+    }
+
+    String quota() {
+        if (quotaBytes().isEmpty()) {
+            return texts.get("members.quota.unknown");
+        }
+        return quotaBytes().getAsLong() == Long.MAX_VALUE ? texts.get("members.quota.none") : size(quotaBytes());
+    }
+
+    /** The database size as a share of the quota; empty if either is unknown or the quota is disabled. */
+    OptionalDouble usage() {
+        long quota = quotaBytes().orElse(Long.MAX_VALUE);
+        return member.dbSizeBytes().stream()
+                .filter(_ -> quota != Long.MAX_VALUE)
+                .mapToDouble(bytes -> (double) bytes / quota)
+                .findFirst();
+    }
+
+    String database() {
+        if (member.status().isEmpty()) {
+            return NOTHING;
+        }
+        String size = size(member.dbSizeBytes());
+        return usage().isPresent()
+                ? texts.get("members.usage", size, quota(), (long) (100 * usage().getAsDouble()))
+                : texts.get("members.size", size, quota());
+    }
+
+    String latency() {
+        return member.latency()
+                .map(time -> time.toMillis() < 1 ? "< 1 ms" : time.toMillis() + " ms")
+                .orElse(NOTHING);
+    }
+
+    static String number(OptionalLong number) {
+        return number.isPresent() ? Texts.number(number.getAsLong()) : NOTHING;
+    }
+
+    static String size(OptionalLong bytes) {
+        return bytes.isPresent() ? Sizes.text(bytes.getAsLong()) : NOTHING;
+    }
+
+    private OptionalLong quotaBytes() {
+        return facts.map(MemberFacts::quotaBytes).orElse(OptionalLong.empty());
+    }
+
+    private static String urls(List<URI> urls) {
+        return urls.isEmpty() ? NOTHING : urls.stream().map(URI::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,108 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.testkit.TestMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+class OverviewWindowTest extends KitWindow {
+
+    @Test
+    void listsVotersAndLearners() {
+        cluster = kit.cluster(3);
+        TestMember learner = cluster.addLearner();
+        connect();
+        driver.open("overview");
+        driver.expect("four rows", () -> column(0).size() == 4);
+        assertThat(column(1)).containsExactly("Leader", "Follower", "Follower", "Learner");
+        assertThat(column(4)).endsWith(learner.endpoint().uri().toString());
+        assertThat(column(5)).doesNotHaveDuplicates().allMatch(url -> url.startsWith("http"));
+        assertThat(column(7)).containsOnly("0");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.tabTo("#members-table");
+        driver.press(KeyCode.DOWN);
+        learner.kill();
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("the selection is kept", () -> driver.shows("Member m2"));
+        assertThat(column(1).getLast()).startsWith("Learner \u00b7 ");
+        assertThat(column(6)).endsWith("\u2013");
+    }
+
+    @Test
+    void clearsNospaceByKeyboard() {
+        connect();
+        raiseAlarm();
+        driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.R);
+        driver.expect("Cancel has the focus", () -> driver.hasFocus("#dialog-cancel"));
+        driver.tabTo("#dialog-action");
+        driver.press(KeyCode.SPACE);
+        driver.expect("the result", () -> driver.showsPartly("NOSPACE is disarmed"));
+    }
+
+    @Test
+    void disarmsAlarm() {
+        connect();
+        driver.open("overview");
+        assertThat(usable()).containsExactly("RECLAIM", "COMPACT", "DEFRAGMENT", "SNAPSHOT");
+        raiseAlarm();
+        driver.click("#maintenance-DISARM");
+        driver.expect("Cancel has the focus", () -> driver.hasFocus("#dialog-cancel"));
+        driver.click("#dialog-action");
+        driver.expect("the result", () -> driver.shows("Alarms disarmed."));
+        assertThat(cluster.http("POST", "/v3/maintenance/alarm", "{}")).doesNotContain("NOSPACE");
+    }
+
+    @Test
+    void transfersLeadershipButDoesNotReclaimWithoutAllVoters() {
+        cluster = kit.cluster(3);
+        cluster.member("m2").kill();
+        connect();
+        driver.open("overview");
+        driver.click("#maintenance-RECLAIM");
+        driver.expect(
+                "the reason", () -> driver.showsPartly("Not available: m2") && !driver.isUsable("#dialog-action"));
+        driver.click("#dialog-cancel");
+        driver.click("#maintenance-MOVE_LEADER");
+        driver.click("#dialog-action");
+        driver.expect("the result", () -> driver.shows("m3 is now the leader."));
+    }
+
+    @Test
+    void readOnlyConnectionCanOnlySaveASnapshot() {
+        cluster = kit.cluster(3);
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.open("overview");
+        raiseAlarm();
+        assertThat(usable()).containsExactly("SNAPSHOT");
+    }
+
+    private void raiseAlarm() {
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(1));
+    }
+
+    private List<String> usable() {
+        return Stream.of("RECLAIM", "COMPACT", "DEFRAGMENT", "SNAPSHOT", "MOVE_LEADER", "DISARM")
+                .filter(action -> driver.isUsable("#maintenance-" + action))
+                .toList();
+    }
+
+    private List<String> column(int index) {
+        return FxExtension.onFx(() -> {
+            TableView<Object> table = driver.robot().lookup("#members-table").query();
+            return table.getItems().stream()
+                    .map(row -> String.valueOf(table.getColumns().get(index).getCellData(row)))
+                    .toList();
+        });
+    }
+}

@@ -1,0 +1,91 @@
+package io.e3fx.app.cluster.maintenance;
+
+import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.maintenance.FakeMaintenance;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Scheduler;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import javafx.application.Platform;
+import javafx.scene.control.Labeled;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+
+@ExtendWith(FxExtension.class)
+class MaintenanceViewModelTest {
+
+    private final FakeMaintenance members = new FakeMaintenance();
+    private MaintenanceViewModel model;
+
+    @Test
+    void reportsSizesBeforeAndAfterDefragmentation(FxRobot robot) {
+        createModel(robot);
+        robot.interact(model::defragment);
+        assertThat(FxExtension.onFx(model.outcomeProperty()::get))
+                .contains("etcd2: 19 MiB \u2192 488 KiB.   etcd1: 19 MiB");
+    }
+
+    @Test
+    void snapshotResultNamesMemberRevisionAndSkippedMembers(FxRobot robot, @TempDir Path folder) {
+        createModel(robot);
+        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        assertThat(FxExtension.onFx(model.outcomeProperty()::get))
+                .contains("Revision 22 from etcd2, checksum verified. Skipped: etcd3 (Learner), etcd4 (Isolated).");
+
+        members.revision = OptionalLong.empty();
+        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        assertThat(FxExtension.onFx(model.outcomeProperty()::get)).contains("may lack later writes");
+    }
+
+    @Test
+    void reclaimWarnsOfMissingVoterInAdvance(FxRobot robot) {
+        createModel(robot);
+        assertThat(model.caveat(Action.RECLAIM)).startsWith("Not available: etcd4 (Isolated). Reclaiming needs");
+    }
+
+    @Test
+    void explainsThatMembersWithholdTheirStatus(FxRobot robot) {
+        createModel(robot);
+        robot.interact(() -> {
+            MaintenanceView view = new MaintenanceView(model, _ -> {}, new Controls(Texts.load(), "maintenance"));
+            view.update(false);
+            assertThat(((Labeled) view.lookup("#maintenance-restriction")).getText())
+                    .contains("require the root role");
+            assertThat(Action.values()).noneMatch(action -> view.enabled(action).getValue());
+        });
+    }
+
+    private void createModel(FxRobot robot) {
+        ObservedCluster cluster = new ObservedCluster(
+                List.of(
+                        member(1, ObservedState.LEADER),
+                        member(2, ObservedState.FOLLOWER),
+                        FakeMaintenance.learner(3, ObservedState.FOLLOWER),
+                        member(4, ObservedState.ISOLATED)),
+                Optional.empty());
+        Texts texts = Texts.load();
+        robot.interact(() -> {
+            model = new MaintenanceViewModel(
+                    new ClusterMaintenance(members, members),
+                    () -> cluster,
+                    new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
+                    texts,
+                    new FailureMessages(texts));
+        });
+    }
+}

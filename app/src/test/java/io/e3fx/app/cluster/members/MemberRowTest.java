@@ -1,0 +1,48 @@
+package io.e3fx.app.cluster.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.maintenance.Maintenance;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class MemberRowTest {
+
+    @Test
+    void comparesTheSizeOnlyWithAKnownQuota() {
+        assertThat(database(OptionalLong.of(4096))).isEqualTo("1.0 KiB of 4.0 KiB (25%)");
+        assertThat(database(OptionalLong.empty())).isEqualTo("1.0 KiB, quota unknown");
+        assertThat(database(OptionalLong.of(Long.MAX_VALUE))).isEqualTo("1.0 KiB, quota disabled");
+    }
+
+    private static String database(OptionalLong quota) {
+        OptionalLong none = OptionalLong.empty();
+        var status = new Maintenance.Status("3.5.30", 1024, 512, none, false, List.of());
+        var member = new ObservedMember(
+                "1",
+                "m1",
+                Optional.empty(),
+                ObservedState.LEADER,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.of(status));
+        Texts texts = Texts.load();
+        return new MemberRow(
+                        member,
+                        MemberAppearance.of(member, texts),
+                        none,
+                        Optional.of(new MemberFacts(quota, Optional.empty())),
+                        texts)
+                .database();
+    }
+}

@@ -76,6 +76,8 @@ class BannersWindowTest extends KitWindow {
         driver.tabTo("#banners-more");
         driver.press(KeyCode.SPACE);
         driver.expect("the other notice", () -> driver.shows(ALARM) && driver.isUsable("#reclaim-space"));
+        assertThat(onScreen(".popover-body").getMaxY())
+                .isLessThanOrEqualTo(onScreen("#banners-more").getMinY());
         driver.press(KeyCode.ESCAPE);
         driver.robot().interact(driver.workspace().editor()::revert);
         driver.expect("the alarm", () -> driver.count(".banner") == 1 && driver.shows(ALARM));
@@ -108,6 +110,11 @@ class BannersWindowTest extends KitWindow {
         driver.expect("no chip", () -> driver.count("#read-only") + driver.count("#allow-writing") == 0);
         assertThat(driver.workspace().cluster().session().writeRule().allowsWrites())
                 .isTrue();
+    }
+
+    private Bounds onScreen(String query) {
+        Node node = driver.robot().lookup(query).query();
+        return FxExtension.onFx(() -> node.localToScreen(node.getLayoutBounds()));
     }
 
     private void editWithConflict() {

@@ -155,6 +155,7 @@ class RealEtcdWindowIT {
 
         openSnapshot(data);
 
+        driver.click("#banners-more");
         assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
         driver.reveal("/stored");
         driver.await("the value", () -> driver.value().equals("on disk"));

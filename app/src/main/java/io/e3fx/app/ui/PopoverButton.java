@@ -36,7 +36,7 @@ public final class PopoverButton extends Button {
             popover.getContent().add(content);
             popover.setAutoHide(true);
             popover.setAnchorLocation(
-                    side == VPos.TOP ? AnchorLocation.CONTENT_BOTTOM_RIGHT : AnchorLocation.CONTENT_TOP_RIGHT);
+                    side == VPos.TOP ? AnchorLocation.WINDOW_BOTTOM_RIGHT : AnchorLocation.WINDOW_TOP_RIGHT);
             sceneProperty().subscribe((_, _) -> close());
         }
         if (popover.isShowing()) {

@@ -14,6 +14,8 @@ import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,12 +69,26 @@ class FileImportPlannerTest {
     }
 
     @Test
+    void rejectsDifferentFilesWithTheSameName() {
+        assertThat(fault("a/config.json", "b/config.json")).contains(Transfer.Fault.SAME_NAME);
+        assertThat(fault("b", "a/config.json", "b/config.json")).contains(Transfer.Fault.SAME_NAME);
+        assertThat(fault("a/config.json", "a/config.json")).isEmpty();
+    }
+
+    @Test
     void stopsAtFileLimit() throws Exception {
         Files.createDirectory(folder.resolve("d"));
         for (int i = 0; i < 4; i++) {
             Files.writeString(folder.resolve("d/" + i), "");
         }
         assertThatThrownBy(() -> plan("d")).isInstanceOf(TooLargeException.class);
+    }
+
+    private Optional<Transfer.Fault> fault(String... names) {
+        FileImportPlanner files =
+                new FileImportPlanner(Stream.of(names).map(folder::resolve).toList(), LIMITS);
+        return Transfer.into(Transfer.Kind.COPY, files.names(), Key.of("/t"), '/')
+                .fault(_ -> false);
     }
 
     private Plan plan(String... names) throws Exception {

@@ -91,8 +91,16 @@ public sealed interface EditState {
 
     /** The state of the key on the server, relative to the draft's base. */
     sealed interface Theirs {
-        /** The value has not changed since it was read. */
-        record Same() implements Theirs {}
+        /**
+         * No change since the draft's base.
+         *
+         * @param directory the directory that replaced the key, if the user kept the draft anyway
+         */
+        record Same(Optional<KeyNode> directory) implements Theirs {
+            public Same() {
+                this(Optional.empty());
+            }
+        }
 
         /** The key was changed, by another client or elsewhere in this app. */
         record Changed(KeyNode node) implements Theirs {}

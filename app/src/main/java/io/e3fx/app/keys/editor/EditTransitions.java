@@ -102,6 +102,10 @@ final class EditTransitions {
                         node.createRevision());
     }
 
+    private static Theirs sameAs(KeyNode node) {
+        return node instanceof KeyEntry ? SAME : new Theirs.Same(Optional.of(node));
+    }
+
     /** Infers from the key's current value whether the save was applied. */
     private static EditState resolved(Resolving resolving, KeyNode node) {
         boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
@@ -114,7 +118,7 @@ final class EditTransitions {
     /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
     private static Editing withTheirs(KeyEntry base, Bytes draft, KeyNode now, Note note) {
         return base.value().equals(now.value())
-                ? new Editing(asBase(now), draft, SAME, afterRenewal(note))
+                ? new Editing(asBase(now), draft, sameAs(now), afterRenewal(note))
                 : new Editing(base, draft, new Theirs.Changed(now), note);
     }
 
@@ -300,7 +304,7 @@ final class EditTransitions {
             return state;
         }
         return switch (editing.theirs()) {
-            case Theirs.Same _ -> new Viewing(editing.base());
+            case Theirs.Same same -> new Viewing(same.directory().orElse(editing.base()));
             case Theirs.Changed changed -> new Viewing(changed.node());
             case Theirs.Removed removed -> new Gone(editing.base().key(), removed.how());
         };
@@ -308,7 +312,7 @@ final class EditTransitions {
 
     private static EditState keepMine(EditState state) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Changed changed
-                ? new Editing(asBase(changed.node()), editing.draft(), SAME, NONE)
+                ? new Editing(asBase(changed.node()), editing.draft(), sameAs(changed.node()), NONE)
                 : state;
     }
 
@@ -326,6 +330,6 @@ final class EditTransitions {
     }
 
     private static Theirs newer(KeyNode known, KeyNode merged) {
-        return known.modRevision() > merged.modRevision() ? new Theirs.Changed(known) : SAME;
+        return known.modRevision() > merged.modRevision() ? new Theirs.Changed(known) : sameAs(merged);
     }
 }

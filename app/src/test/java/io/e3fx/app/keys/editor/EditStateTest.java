@@ -21,6 +21,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,17 @@ class EditStateTest {
     void doesNotEditDirectory() {
         EditState shown = new EditState.Viewing(directory("/k", 5));
         assertThat(shown.next(new Input.Begin())).isEqualTo(shown);
+    }
+
+    @Test
+    void revertAfterKeepMineShowsTheDirectoryThatReplacedTheKey() {
+        KeyNode directory = directory("/k", 8);
+        EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
+
+        assertThat(kept.typed()).contains(Bytes.of("mine"));
+        assertThat(kept.next(new Input.Revert())).isEqualTo(new EditState.Viewing(directory));
+        assertThat(kept.next(new Input.Reread(directory)).next(new Input.Revert()))
+                .isEqualTo(new EditState.Viewing(directory));
     }
 
     @Test

@@ -40,13 +40,20 @@ public final class FileImportPlanner {
         this.limits = limits;
         for (Path file : dropped) {
             Path name = file.getFileName();
-            if (name != null && files.size() < limits.maxFiles()) {
-                files.put(Key.ROOT.child(name.toString()), file);
+            if (name != null && files.size() < limits.maxFiles() && !files.containsValue(file)) {
+                Key key = Key.ROOT.child(name.toString());
+                if (files.containsKey(key)) {
+                    // Keep both sources, so that the transfer is rejected with SAME_NAME.
+                    key = Key.ROOT
+                            .child(String.valueOf(file.toAbsolutePath().getParent()))
+                            .child(name.toString());
+                }
+                files.put(key, file);
             }
         }
     }
 
-    /** Returns the key name of each file, with a leading slash. */
+    /** Returns the key name of each file, with a leading slash. A repeated name is qualified by its folder. */
     public List<Key> names() {
         return List.copyOf(files.keySet());
     }

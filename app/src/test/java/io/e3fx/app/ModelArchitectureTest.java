@@ -15,6 +15,7 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
@@ -92,19 +93,23 @@ class ModelArchitectureTest {
     static final ArchRule directoriesStayInV2ListingsAndTreeViews = noClasses()
             .that()
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
-            .and(not(named("KeyNode|DirectoryNode|Scan|Subtree")))
+            .and(not(named("KeyNode|DirectoryNode")))
+            // These carry v2's stored directories from the adapter to the v2 package of the planner.
+            .and(not(named("Scan|Subtree")))
             // Listings and watches derive the tree from v3 keys.
             .and(not(named("V3Keys|DirectoryRead|ChangeStream|EmptyDirectories|Pairs")))
-            // The outcome of a prefix delete refers to the prefix.
-            .and(not(named("MutationRun|TxnPart|PlanRun")))
-            // Folders become directories and vice versa, and an export reports the directories that it loses.
-            .and(not(named("FileImportPlanner|OutgoingFiles|ExportSource")))
+            // A dragged directory becomes a folder.
+            .and(not(named("OutgoingFiles")))
             // These show a node of the tree.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
             .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(DirectoryNode.class);
+
+    @ArchTest
+    static final ArchRule onlyV2ReadsStoredDirectories =
+            noClasses().that().resideOutsideOfPackage("..v2..").should().callMethod(Subtree.class, "directories");
 
     @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()
@@ -122,6 +127,7 @@ class ModelArchitectureTest {
             .that()
             .resideInAnyPackage("..keyspace.formats..", "..app.keys.drafts")
             .or(named("RangeScan|Planner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
+            .or(named("Plan|FlatDestination|FileImportPlanner|MutationRun|TxnPart"))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(KeyNode.class);

@@ -123,7 +123,7 @@ class PlanRunTest {
         keys.put("/a/d/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
-        assertThat(plan.directories()).isEmpty();
+        assertThat(plan.directories().items()).isEmpty();
         assertThat(plan.isPlain()).isFalse();
         assertThat(PlanRows.of(plan))
                 .extracting(PlanItem::target)

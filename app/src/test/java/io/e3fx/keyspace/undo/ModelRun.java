@@ -8,8 +8,8 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -142,7 +142,7 @@ final class ModelRun {
                         "/b/sub/1",
                         "unreadable",
                         "/c",
-                        DirectoryNode.MARKER.text(),
+                        KeyEntry.MARKER.text(),
                         "/c/2",
                         "parent",
                         "/c/2/x",
@@ -228,7 +228,7 @@ final class ModelRun {
         String key = pick(List.copyOf(shown.keySet()));
         String directory = key.substring(0, root.length() + 2);
         // The editor cannot open a directory marker.
-        int kind = random.nextInt(shown.get(key).value().equals(DirectoryNode.MARKER.text()) ? 11 : 13);
+        int kind = random.nextInt(shown.get(key).value().equals(KeyEntry.MARKER.text()) ? 11 : 13);
         User user = kind < 5 ? pick(List.of(admin, restricted)) : admin;
         ModelPlans plans = new ModelPlans(user, shown);
         ModelOperation operation = switch (kind) {

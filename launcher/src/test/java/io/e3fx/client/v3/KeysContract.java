@@ -13,6 +13,7 @@ import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
@@ -70,7 +71,7 @@ interface KeysContract extends ContractPart {
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(DirectoryNode.class::isInstance);
         assertThat(client.keys().readAll(List.of(Key.of("/e3w/empty"))))
                 .singleElement()
-                .matches(DirectoryNode::isMarker);
+                .matches(KeyEntry::isMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
         Writes.applied(client, Write.delete(Key.of("/e3w/empty")));

@@ -117,7 +117,7 @@ interface SubtreeContract extends ContractPart {
         }
 
         @Override
-        public void subdirectory(DirectoryNode directory) {
+        public void directory(DirectoryNode directory) {
             nodes.add(directory);
         }
 

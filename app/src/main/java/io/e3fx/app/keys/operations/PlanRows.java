@@ -21,7 +21,7 @@ public final class PlanRows {
     /** The preview of a transfer: its keys and their directories, each before its contents. */
     public static List<PlanItem<?>> of(Plan plan) {
         Map<Key, PlanItem<?>> planned = new HashMap<>();
-        Stream.concat(plan.directories().stream(), plan.puts().stream())
+        Stream.concat(plan.directories().items().stream(), plan.puts().stream())
                 .forEach(item -> planned.put(item.source().key(), item));
         return plan.sources().stream()
                 .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()

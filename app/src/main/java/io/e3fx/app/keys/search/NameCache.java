@@ -153,7 +153,7 @@ final class NameCache {
                 long revision = page.get(array).getLong();
                 Bytes name = Bytes.of(array);
                 if (page.get() == 1) {
-                    sink.subdirectory(new DirectoryNode(Key.of(name, separator), revision));
+                    sink.directory(new DirectoryNode(Key.of(name, separator), revision));
                 } else if (!changed.containsKey(name)) {
                     report(name, revision);
                 }
@@ -175,9 +175,9 @@ final class NameCache {
         }
 
         @Override
-        public void subdirectory(DirectoryNode child) throws EtcdException {
+        public void directory(DirectoryNode child) throws EtcdException {
             received.add(child);
-            sink.subdirectory(child);
+            sink.directory(child);
         }
 
         @Override

@@ -158,7 +158,7 @@ final class Search implements Scan.Sink {
     }
 
     @Override
-    public void subdirectory(DirectoryNode child) {
+    public void directory(DirectoryNode child) {
         match(child);
     }
 

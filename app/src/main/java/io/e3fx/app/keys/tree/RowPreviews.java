@@ -4,7 +4,6 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
@@ -218,7 +217,7 @@ public final class RowPreviews {
         Map<Key, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyEntry node : nodes) {
-            entries.put(node.key(), DirectoryNode.isMarker(node) ? TreeEntry.marked(node) : TreeEntry.of(node));
+            entries.put(node.key(), KeyEntry.isMarker(node) ? TreeEntry.marked(node) : TreeEntry.of(node));
             largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
         }
         return new Batch(entries, largest);

@@ -75,6 +75,7 @@ public final class ChangeTexts {
         return switch (failure) {
             case TaskFailure.Changed(var _, var _, var now) ->
                 texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
+            case TaskFailure.PrefixChanged _ -> texts.get("trouble.changed");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, texts);
             case TaskFailure.HiddenKeysRemain _ -> texts.get("trouble.hidden");

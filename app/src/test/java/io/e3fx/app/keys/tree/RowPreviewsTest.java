@@ -10,7 +10,6 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Instant;
@@ -161,7 +160,7 @@ class RowPreviewsTest {
 
     @Test
     void reportsDirectoryMarker() {
-        stored = key -> node(key, Optional.of(DirectoryNode.MARKER.text()), LISTED, 0);
+        stored = key -> node(key, Optional.of(KeyEntry.MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         responses.remove().run();

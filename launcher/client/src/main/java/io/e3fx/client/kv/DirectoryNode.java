@@ -11,9 +11,6 @@ public record DirectoryNode(
         Key key, Optional<Instant> expiration, Optional<Duration> ttl, long modRevision, long createRevision)
         implements KeyNode {
 
-    /** The value of the placeholder keys that e3w, a web UI for etcd, uses to represent directories. */
-    public static final Bytes MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
-
     public DirectoryNode(Key key) {
         this(key, 0);
     }
@@ -21,11 +18,6 @@ public record DirectoryNode(
     /** A prefix that appeared or disappeared at this revision. */
     public DirectoryNode(Key key, long revision) {
         this(key, Optional.empty(), Optional.empty(), revision, 0);
-    }
-
-    /** Whether this is a marker key, which the tree displays as a directory. */
-    public static boolean isMarker(KeyNode node) {
-        return node.value().filter(MARKER::equals).isPresent();
     }
 
     @Override

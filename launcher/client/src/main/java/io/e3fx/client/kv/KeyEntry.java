@@ -22,6 +22,9 @@ public record KeyEntry(
         long version)
         implements KeyNode {
 
+    /** The value of the placeholder keys that e3w, a web UI for etcd, uses to represent directories. */
+    public static final Bytes MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
+
     /** An entry without a lease. */
     public KeyEntry(
             Key key,
@@ -31,6 +34,20 @@ public record KeyEntry(
             long modRevision,
             long createRevision) {
         this(key, value, expiration, ttl, modRevision, createRevision, 0, 0);
+    }
+
+    /** Whether this is one of e3w's {@linkplain #MARKER placeholder keys}. */
+    public static boolean isMarker(KeyNode node) {
+        return node.value().filter(MARKER::equals).isPresent();
+    }
+
+    /** Returns a guard that holds until this entry is modified or deleted. */
+    public Guard unchanged() {
+        return Guard.modRevision(modRevision);
+    }
+
+    public Write deleteIfUnchanged() {
+        return new Write.Delete(key, unchanged());
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A read of many keys, streamed page by page. A {@linkplain DirectoryNode#MARKER directory marker} is an ordinary key.
+ * A read of many keys, streamed page by page. A {@linkplain KeyEntry#MARKER directory marker} is an ordinary key.
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, entries may lack their values, TTLs and leases
@@ -35,6 +35,14 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
         NAMES
     }
 
+    /** What the v2 adapter cannot express as entries. */
+    public enum Omission {
+        EMPTY_DIRECTORY,
+        DIRECTORY_TTL,
+        /** A directory was deleted after it was reported, before its contents were read. */
+        DELETED
+    }
+
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
     public interface Sink {
         /**
@@ -44,19 +52,19 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
          */
         void entry(KeyEntry entry) throws EtcdException;
 
-        /** Receives a stored subdirectory before its contents. A store with revisions has none. */
-        default void subdirectory(DirectoryNode directory) throws EtcdException {}
+        /**
+         * Receives a directory that v2 stores, so that a copy can keep it. A subdirectory comes before its contents, and a
+         * path of the scan after its children.
+         */
+        default void directory(DirectoryNode directory) throws EtcdException {}
 
         /** Whether to read the TTL of this entry, which may cost one request per lease. */
         default boolean wantsTtl(KeyEntry entry) {
             return true;
         }
 
-        /**
-         * Called after the children of a stored directory, including one at a path of the scan. Not called for a directory
-         * that was deleted since its parent was listed.
-         */
-        default void listed(DirectoryNode directory, boolean isEmpty) throws EtcdException {}
+        /** Reports something at a path that the entries do not convey. */
+        default void omitted(Key path, Omission omission) {}
 
         /** Called after each page. The next one is not requested until this returns. */
         default void pageEnded(Page page) throws InterruptedException {}

@@ -21,7 +21,12 @@ import java.util.stream.Stream;
 public record Subtree(
         List<KeyEntry> keys, List<StoredDirectory> directories, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
     /** A directory and its index among all listed keys and directories. */
-    public record StoredDirectory(DirectoryNode node, int listingIndex) {}
+    public record StoredDirectory(DirectoryNode node, int listingIndex) {
+        /** A folder of a file system, which has no TTL. */
+        public StoredDirectory(Key path, int listingIndex) {
+            this(new DirectoryNode(path), listingIndex);
+        }
+    }
 
     /**
      * Limits on a read.
@@ -113,7 +118,7 @@ public record Subtree(
         private final Bounds bounds;
         private final IntConsumer progress;
         private final List<KeyNode> nodes = new ArrayList<>();
-        private final Set<Key> listed = new HashSet<>();
+        private final Set<Key> deleted = new HashSet<>();
         private long valueBytes;
         private int pageStart;
 
@@ -129,8 +134,11 @@ public record Subtree(
         }
 
         @Override
-        public void subdirectory(DirectoryNode directory) throws TooLargeException {
+        public void directory(DirectoryNode directory) throws TooLargeException {
             add(directory);
+            if (directory.key().equals(top)) {
+                nodes.addFirst(nodes.removeLast());
+            }
         }
 
         private void add(KeyNode node) throws TooLargeException {
@@ -140,11 +148,9 @@ public record Subtree(
         }
 
         @Override
-        public void listed(DirectoryNode directory, boolean isEmpty) throws TooLargeException {
-            listed.add(directory.key());
-            if (directory.key().equals(top)) {
-                nodes.addFirst(directory);
-                bounds.check(nodes.size(), valueBytes);
+        public void omitted(Key path, Scan.Omission omission) {
+            if (omission == Scan.Omission.DELETED) {
+                deleted.add(path);
             }
         }
 
@@ -164,7 +170,7 @@ public record Subtree(
         /** Leaves out the directories that were deleted during the read. */
         List<KeyNode> existing() {
             return nodes.stream()
-                    .filter(node -> node instanceof KeyEntry || listed.contains(node.key()))
+                    .filter(node -> node instanceof KeyEntry || !deleted.contains(node.key()))
                     .toList();
         }
     }

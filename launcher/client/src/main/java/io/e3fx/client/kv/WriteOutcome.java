@@ -31,7 +31,7 @@ public sealed interface WriteOutcome {
     /**
      * The guard did not hold.
      *
-     * @param current the entry that was found instead; absent if the key does not exist
+     * @param current the entry that was found instead; absent if the key does not exist, and for a prefix delete
      */
     record Conflict(Key key, Optional<KeyNode> current) implements WriteOutcome {}
 

@@ -53,6 +53,9 @@ public final class DirectoryWalk {
         boolean isBelow = scan.mode() == Scan.Mode.BELOW;
         Response response = new Response(sink, scan.wantsValues());
         Optional<KeyNode> node = list(path, response, isBelow);
+        if (!isTop && !isBelow && node.filter(DirectoryNode.class::isInstance).isEmpty()) {
+            sink.omitted(path, Scan.Omission.DELETED);
+        }
         if (node.isEmpty()) {
             if (isTop && !isBelow) {
                 throw RejectedException.notFound(path);
@@ -60,7 +63,14 @@ public final class DirectoryWalk {
             response.begin();
         } else if (node.get() instanceof DirectoryNode directory) {
             hasListed = true;
-            sink.listed(directory, response.isEmpty);
+            if (isTop && !isBelow && directory.key().equals(path)) {
+                sink.directory(directory);
+            }
+            if (response.isEmpty || directory.expires()) {
+                sink.omitted(
+                        directory.key(),
+                        response.isEmpty ? Scan.Omission.EMPTY_DIRECTORY : Scan.Omission.DIRECTORY_TTL);
+            }
         } else if (!isBelow && node.get() instanceof KeyEntry entry) {
             sink.entry(entry);
         }
@@ -126,7 +136,7 @@ public final class DirectoryWalk {
                     case KeyEntry entry -> sink.entry(entry);
                     case DirectoryNode directory -> {
                         directories.add(directory.key());
-                        sink.subdirectory(directory);
+                        sink.directory(directory);
                     }
                 }
             } catch (EtcdException failure) {

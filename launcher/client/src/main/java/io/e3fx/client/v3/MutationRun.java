@@ -6,8 +6,6 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.DirectoryNode;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Step;
 import io.e3fx.client.kv.Write;
@@ -238,13 +236,12 @@ final class MutationRun {
             putBack(again);
             report(outcomes);
         } else if (batch.size() > 1) {
-            // The guard of a directory delete failed, but the response does not identify the directory.
+            // The guard of a prefix delete failed, but the response does not identify the prefix.
             split(batch);
         } else {
             Write write = parts.getFirst().write();
-            KeyNode directory = new DirectoryNode(write.key());
             report(List.of(
-                    new Step(batch.getFirst(), write, new WriteOutcome.Conflict(write.key(), Optional.of(directory)))));
+                    new Step(batch.getFirst(), write, new WriteOutcome.Conflict(write.key(), Optional.empty()))));
         }
     }
 

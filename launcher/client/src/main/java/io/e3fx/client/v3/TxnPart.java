@@ -1,7 +1,6 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -110,7 +109,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     /** Returns the event, without TTLs, that this part causes if applied at the given revision. */
     Event event(Optional<KeyValue> before, long revision) {
         return isTree()
-                ? Event.delete(new DirectoryNode(write.key(), revision), Optional.empty())
+                ? Pairs.event(write.key(), Optional.empty(), Optional.empty(), revision)
                 : Pairs.event(write.key(), before, after(before, revision), revision);
     }
 

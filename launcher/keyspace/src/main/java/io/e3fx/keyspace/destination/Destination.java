@@ -11,7 +11,6 @@ import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -20,10 +19,10 @@ public interface Destination {
     /**
      * The current state of a plan's targets.
      *
-     * @param directories the directories that the source or the destination stores; empty if both use v3
+     * @param directories absent if the destination stores none
      * @param unreadable the ranges with targets that the user may not read
      */
-    record Targets(List<PlanItem<KeyEntry>> puts, List<PlanItem<KeyNode>> directories, List<KeyRange> unreadable) {}
+    record Targets(List<PlanItem<KeyEntry>> puts, Optional<DirectoryPlan> directories, List<KeyRange> unreadable) {}
 
     /**
      * The keys of a plan, divided into those that are written and those that are skipped.
@@ -46,12 +45,6 @@ public interface Destination {
      * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.
      */
     int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;
-
-    /**
-     * Returns the writes that the directories need in addition to the puts, and reports the directories that cannot be
-     * copied.
-     */
-    List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip);
 
     /** Returns why a write was not applied; empty if the write is no longer needed. */
     default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {

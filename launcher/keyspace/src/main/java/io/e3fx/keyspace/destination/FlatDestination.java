@@ -8,7 +8,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** A v3 keyspace, in which {@code /a} and {@code /a/b} are unrelated keys. */
@@ -58,31 +56,12 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
                                 .map(item::takenBy)
                                 .orElse(item))
                 .toList();
-        List<PlanItem<KeyNode>> stored = sources.stream()
-                .flatMap(source -> source.subtree().directories().stream()
-                        .map(directory -> source.<KeyNode>item(directory.node())))
-                .toList();
-        return new Targets(puts, stored, unreadable);
+        return new Targets(puts, Optional.empty(), unreadable);
     }
 
     @Override
     public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
         return Math.toIntExact(revisions.count(path));
-    }
-
-    /**
-     * Returns no writes, because a v3 directory is only a prefix. For the same reason, the TTL of a v2 directory cannot
-     * be copied.
-     */
-    @Override
-    public List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip) {
-        directories.stream()
-                .filter(item -> item.source().expires())
-                .map(item -> puts.ttl().apply(item.source()).isPresent()
-                        ? ttlUnsupported(item.target())
-                        : new TaskFailure.Expired(item.source().key()))
-                .forEach(skip);
-        return List.of();
     }
 
     public static TaskFailure ttlUnsupported(Key directory) {

@@ -4,7 +4,9 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A key or stored directory of a plan, and the state of its target. Immutable.
@@ -30,6 +32,13 @@ public record PlanItem<S extends KeyNode>(
 
     public PlanItem(S source, Key target, TargetState place) {
         this(source, target, place, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the items that have one of the targets and are not blocked. */
+    public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
+        return items.stream()
+                .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
+                .toList();
     }
 
     public PlanItem<S> takenBy(KeyEntry current) {

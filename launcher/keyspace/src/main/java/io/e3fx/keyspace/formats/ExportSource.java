@@ -3,7 +3,6 @@ package io.e3fx.keyspace.formats;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
@@ -68,7 +67,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     public void entry(KeyEntry node) {
 
         Key key = node.key();
-        if (DirectoryNode.isMarker(node)) {
+        if (KeyEntry.isMarker(node)) {
             losses.add(Loss.MARKER, key.toString());
             return;
         }
@@ -105,9 +104,11 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     }
 
     @Override
-    public void listed(DirectoryNode node, boolean isEmpty) {
-        if (isEmpty || node.expires()) {
-            losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TTL, node.key().toString());
+    public void omitted(Key path, Scan.Omission omission) {
+        switch (omission) {
+            case EMPTY_DIRECTORY -> losses.add(Loss.EMPTY_DIRECTORY, path.toString());
+            case DIRECTORY_TTL -> losses.add(Loss.TTL, path.toString());
+            case DELETED -> {}
         }
     }
 

@@ -3,9 +3,7 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
@@ -65,10 +63,11 @@ public final class FileImportPlanner {
         bytes = 0;
         List<Subtree> sources = new ArrayList<>();
         for (Transfer.Route route : transfer.routes()) {
-            List<KeyNode> nodes = new ArrayList<>();
+            List<KeyEntry> keys = new ArrayList<>();
+            List<Subtree.StoredDirectory> folders = new ArrayList<>();
             Path file = files.get(route.source());
             if (file != null) {
-                add(file, route.source(), 0, nodes);
+                add(file, route.source(), 0, keys, folders);
             }
             progress.accept(count);
             if (Thread.interrupted()) {
@@ -77,12 +76,12 @@ public final class FileImportPlanner {
             if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
                 throw new TooLargeException(count);
             }
-            sources.add(Subtree.of(nodes));
+            sources.add(new Subtree(keys, folders, List.of(), false));
         }
         return new WantedEntries(sources, omitted);
     }
 
-    private void add(Path file, Key key, int depth, List<KeyNode> nodes) {
+    private void add(Path file, Key key, int depth, List<KeyEntry> keys, List<Subtree.StoredDirectory> folders) {
         if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
             return;
         }
@@ -94,7 +93,7 @@ public final class FileImportPlanner {
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case LocalFiles.Content.Text(String text) -> {
-                    nodes.add(new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
+                    keys.add(new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
                 case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->
@@ -106,10 +105,10 @@ public final class FileImportPlanner {
             omitted.add(key.bytes().text().substring(1));
             return;
         }
-        nodes.add(new DirectoryNode(key));
+        folders.add(new Subtree.StoredDirectory(key, keys.size() + folders.size()));
         try (Stream<Path> inside = Files.list(file)) {
             for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
-                add(child, key.child(child.getFileName().toString()), depth + 1, nodes);
+                add(child, key.child(child.getFileName().toString()), depth + 1, keys, folders);
             }
         } catch (IOException _) {
             omitted.add(key.bytes().text().substring(1));

@@ -5,17 +5,17 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.DirectoryPlan;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
-import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.keyspace.v2.V2Directories;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public record Plan(
         Transfer.Kind kind,
         List<PlanSource> sources,
         List<PlanItem<KeyEntry>> puts,
-        List<PlanItem<KeyNode>> directories,
+        DirectoryPlan directories,
         List<Write> deletes,
         Optional<DeleteCount> deleteCount,
         OnExisting onExisting,
@@ -60,7 +60,6 @@ public record Plan(
     public Plan {
         sources = List.copyOf(sources);
         puts = List.copyOf(puts);
-        directories = List.copyOf(directories);
         deletes = List.copyOf(deletes);
         liveLeases = Set.copyOf(liveLeases);
     }
@@ -82,7 +81,7 @@ public record Plan(
                 kind,
                 List.of(),
                 puts,
-                List.of(),
+                V2Directories.NONE,
                 deletes,
                 Optional.empty(),
                 OnExisting.SKIP,
@@ -117,27 +116,18 @@ public record Plan(
 
     /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
     Plan only(Set<Key> targets, List<KeyEntry> deleted) {
-        List<PlanItem<KeyEntry>> selected = writable(puts, targets);
-        Set<Key> above = selected.stream()
-                .flatMap(item -> item.target().ancestors().stream())
-                .collect(Collectors.toSet());
+        List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, targets);
         return new Plan(
                 kind,
                 List.of(),
                 selected,
-                writable(directories, above),
-                deleted.stream().map(NodeWrites::delete).toList(),
+                directories.above(selected.stream().map(PlanItem::target).toList()),
+                deleted.stream().map(KeyEntry::deleteIfUnchanged).toList(),
                 Optional.empty(),
                 OnExisting.OVERWRITE,
                 readAt,
                 liveLeases,
                 unreadable);
-    }
-
-    private static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
-        return items.stream()
-                .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
-                .toList();
     }
 
     /**
@@ -146,8 +136,8 @@ public record Plan(
      */
     List<KeyEntry> unlisted(Subtree destination) {
         Set<Bytes> listed = Stream.concat(
-                        puts.stream(), directories.stream().filter(item -> item.place() == TargetState.BLOCKED))
-                .map(item -> item.target().bytes())
+                        puts.stream().map(PlanItem::target), directories.targets(TargetState.BLOCKED).stream())
+                .map(Key::bytes)
                 .collect(Collectors.toSet());
         return destination.keys().stream()
                 .filter(key -> !listed.contains(key.key().bytes()))
@@ -155,7 +145,7 @@ public record Plan(
     }
 
     public boolean hasTargets() {
-        return !puts.isEmpty() || !directories.isEmpty();
+        return !puts.isEmpty() || !directories.items().isEmpty();
     }
 
     /** Whether an existing key prevents the whole plan. */
@@ -215,9 +205,8 @@ public record Plan(
 
     /** Counts the keys and stored directories whose target is in this state. */
     public int count(TargetState place) {
-        return (int) Stream.concat(puts.stream(), directories.stream())
-                .filter(item -> item.place() == place)
-                .count();
+        return countPuts(item -> item.place() == place)
+                + directories.targets(place).size();
     }
 
     private int countPuts(Predicate<PlanItem<KeyEntry>> filter) {
@@ -241,7 +230,7 @@ public record Plan(
 
     /** Whether the plan has one item with no prefix above it, no conflict and no warning, and so needs no preview. */
     public boolean isPlain() {
-        return puts.size() + directories.size() == 1
+        return puts.size() + directories.items().size() == 1
                 && (puts.isEmpty()
                         || sources.stream().allMatch(source -> source.subtree().prefixCount(source.top()) == 0))
                 && count(TargetState.FREE) == 1

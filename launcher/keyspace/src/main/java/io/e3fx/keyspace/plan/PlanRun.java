@@ -4,7 +4,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
@@ -94,27 +93,22 @@ public final class PlanRun implements Job {
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
-        List<Step> steps = new ArrayList<>(destination.directorySteps(plan.directories(), puts, task::skip));
+        List<Step> steps = new ArrayList<>(plan.directories().steps(puts, task::skip));
         for (PlanItem<KeyEntry> item : sent) {
             KeyEntry source = item.source();
             Guard guard = vacated.contains(item.target().bytes())
                     ? Guard.ABSENT
-                    : item.existing().map(PlanRun::unchanged).orElse(Guard.ABSENT);
+                    : item.existing().map(KeyEntry::unchanged).orElse(Guard.ABSENT);
             Write put = new Write.Put(
                     item.target(),
                     source.value().orElse(Bytes.EMPTY),
                     ttl(source, now).orElseThrow(),
                     guard);
-            steps.add(new Step(
-                    item, isMove ? Group.of(put, new Write.Delete(source.key(), unchanged(source))) : Group.of(put)));
+            steps.add(new Step(item, isMove ? Group.of(put, source.deleteIfUnchanged()) : Group.of(put)));
         }
         task.apply(
                 steps.stream().map(Step::group).toList(),
                 failed -> report(steps.get(failed.groupIndex()).item().source(), failed, task));
-    }
-
-    private static Guard unchanged(KeyEntry node) {
-        return Guard.modRevision(node.modRevision());
     }
 
     /** Returns the reason to skip a key, if any. */
@@ -220,9 +214,9 @@ public final class PlanRun implements Job {
         List<Write> deletes = new ArrayList<>();
         for (KeyEntry key : current) {
             if (key.modRevision() <= prefix.maxRevision().orElseThrow()) {
-                deletes.add(new Write.Delete(key.key(), unchanged(key)));
+                deletes.add(key.deleteIfUnchanged());
             } else {
-                task.skip(changed(key));
+                task.skip(new TaskFailure.Changed(key.key(), Optional.empty(), Optional.of(key)));
             }
         }
         return deletes;
@@ -234,11 +228,11 @@ public final class PlanRun implements Job {
             List<KeyEntry> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
                     .keys();
             if (current.isEmpty()) {
-                task.fail(changed(new DirectoryNode(path)));
+                task.fail(new TaskFailure.PrefixChanged(path));
             }
             return current;
         } catch (TooLargeException _) {
-            task.fail(changed(new DirectoryNode(path)));
+            task.fail(new TaskFailure.PrefixChanged(path));
         } catch (EtcdException failure) {
             task.fail(
                     failure.is(EtcdException.Reason.NOT_FOUND)
@@ -250,10 +244,6 @@ public final class PlanRun implements Job {
             interrupted(task);
         }
         return List.of();
-    }
-
-    private static TaskFailure changed(KeyNode node) {
-        return new TaskFailure.Changed(node.key(), Optional.empty(), Optional.of(node));
     }
 
     /**

@@ -22,6 +22,7 @@ import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
+import io.e3fx.keyspace.v2.V2Directories;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -139,7 +140,7 @@ public final class Planner {
                 transfer.kind(),
                 routed,
                 puts,
-                targets.directories(),
+                targets.directories().orElseGet(() -> V2Directories.flattened(routed)),
                 List.of(),
                 Optional.empty(),
                 OnExisting.SKIP,

@@ -8,7 +8,7 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.keyspace.undo.GuardedWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class TtlRequests {
 
     /** Sets the TTL without notifying watchers. */
     public static Write refresh(KeyNode node, Duration time) {
-        return new Write.SetTtl(node.key(), (Ttl.Seconds) Ttl.of(time), NodeWrites.unchanged(node));
+        return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(time));
     }
 
     /** Attaches the key to an existing lease. */
@@ -91,6 +91,6 @@ public final class TtlRequests {
     }
 
     private static Write withTtl(KeyNode node, Ttl ttl) {
-        return NodeWrites.update(node, node.value().orElse(Bytes.EMPTY), ttl);
+        return GuardedWrites.update(node, node.value().orElse(Bytes.EMPTY), ttl);
     }
 }

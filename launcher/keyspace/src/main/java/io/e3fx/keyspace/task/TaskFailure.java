@@ -19,6 +19,9 @@ public sealed interface TaskFailure {
      */
     record Changed(Key key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
 
+    /** Keys under the prefix were modified after they were read, and the others could not be deleted one by one. */
+    record PrefixChanged(Key key) implements TaskFailure {}
+
     /** A key or directory with that name already exists. */
     record Exists(Key key) implements TaskFailure {}
 
@@ -83,6 +86,7 @@ public sealed interface TaskFailure {
         return switch (this) {
             case Failed(var _, EtcdException failure) -> !(failure instanceof RejectedException);
             case Changed _,
+                    PrefixChanged _,
                     Exists _,
                     Blocked _,
                     HiddenKeysRemain _,

@@ -9,7 +9,6 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.DirectoryChange;
-import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -112,11 +111,11 @@ public record Change(
     public Optional<Write> request() {
         return switch (kind()) {
             case DIRECTORY_DELETED -> before.map(_ -> new Write.DeletePrefix(key));
-            case KEY_DELETED -> before.map(NodeWrites::delete);
-            case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> NodeWrites.create(node, node.sameTtl()));
+            case KEY_DELETED -> before.map(GuardedWrites::delete);
+            case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> GuardedWrites.create(node, node.sameTtl()));
             case VALUE_CHANGED, TTL_CHANGED, NO_RESPONSE ->
                 after.map(node ->
-                        NodeWrites.update(before.orElseThrow(), node.value().orElse(Bytes.EMPTY), node.sameTtl()));
+                        GuardedWrites.update(before.orElseThrow(), node.value().orElse(Bytes.EMPTY), node.sameTtl()));
         };
     }
 

@@ -6,7 +6,6 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.UndoRejection;
-import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -41,7 +40,7 @@ sealed interface UndoRequest {
         if (to.isEmpty()) {
             return from.isEmpty()
                     ? new Impossible(UndoRejection.OUTCOME_UNKNOWN)
-                    : new Send(NodeWrites.delete(journal.current(from.get())));
+                    : new Send(GuardedWrites.delete(journal.current(from.get())));
         }
         Duration since = Duration.between(change.at(), now);
         if (from.isPresent() && preservesTtl(from.get(), to.get())) {
@@ -52,7 +51,7 @@ sealed interface UndoRequest {
             return new Impossible(UndoRejection.EXPIRED);
         }
         return from.isEmpty()
-                ? new Send(NodeWrites.create(to.get(), ttl.get()))
+                ? new Send(GuardedWrites.create(to.get(), ttl.get()))
                 : replace(journal.current(from.get()), to.get(), ttl.get());
     }
 
@@ -83,7 +82,7 @@ sealed interface UndoRequest {
     }
 
     private static UndoRequest replace(KeyNode from, KeyNode to, Ttl ttl) {
-        Write update = NodeWrites.update(from, to.value().orElse(Bytes.EMPTY), ttl);
+        Write update = GuardedWrites.update(from, to.value().orElse(Bytes.EMPTY), ttl);
         if (!(update.guard() instanceof Guard.Matches unchanged)) {
             return new SendIfSame(update, from);
         }

@@ -19,8 +19,8 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.keyspace.v2.NodeVersion;
-import io.e3fx.keyspace.v2.NodeWrites;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -203,8 +203,9 @@ public final class UndoRun implements Job {
         if (failed.outcome().isLeaseGone()) {
             return new TaskFailure.Impossible(change.key(), UndoRejection.EXPIRED);
         }
-        if (!NodeWrites.isOccupied(failed.outcome())) {
-            return NodeWrites.failure(failed, change.target(direction));
+        if (!DirectoryWrites.isOccupied(failed.outcome())) {
+            return DirectoryWrites.failure(failed)
+                    .orElseGet(() -> MutationTask.failure(failed, change.target(direction)));
         }
         try {
             return changed(change, read(change.key()));

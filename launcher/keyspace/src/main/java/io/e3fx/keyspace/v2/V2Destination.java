@@ -11,7 +11,6 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
@@ -29,9 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,25 +43,27 @@ public record V2Destination(KeyAccess keys) implements Destination {
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
         List<PlanItem<KeyEntry>> puts = sources.stream()
                 .flatMap(PlanSource::puts)
-                .filter(item -> !DirectoryNode.isMarker(item.source()))
+                .filter(item -> !KeyEntry.isMarker(item.source()))
                 .toList();
-        List<PlanItem<KeyNode>> directories =
+        List<PlanItem<DirectoryNode>> directories =
                 sources.stream().flatMap(V2Destination::directories).toList();
         Map<Key, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
         return new Targets(
                 puts.stream().map(item -> placed(item, existing)).toList(),
-                directories.stream().map(item -> placed(item, existing)).toList(),
+                Optional.of(new V2Directories(
+                        directories.stream().map(item -> placed(item, existing)).toList(), true)),
                 List.of());
     }
 
     /**
      * Returns a v2 directory for each prefix and directory marker of the source. Omits the root, which always exists.
      */
-    private static Stream<PlanItem<KeyNode>> directories(PlanSource source) {
+    private static Stream<PlanItem<DirectoryNode>> directories(PlanSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
-                .map(node -> DirectoryNode.isMarker(node) && !node.key().isOwn() ? new DirectoryNode(node.key()) : node)
+                .map(node -> KeyEntry.isMarker(node) && !node.key().isOwn() ? new DirectoryNode(node.key()) : node)
                 .filter(DirectoryNode.class::isInstance)
+                .map(DirectoryNode.class::cast)
                 .map(source::item)
                 .filter(item -> !item.target().isRoot());
     }
@@ -144,56 +143,12 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return Subtree.read(keys, path, COUNTED, progress).keys().size();
     }
 
-    @Override
-    public List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip) {
-        Predicate<PlanItem<?>> isPossible = item -> item.place() == TargetState.MERGED
-                || (item.place() == TargetState.FREE
-                        && puts.ttl().apply(item.source()).isPresent());
-        List<PlanItem<KeyNode>> possible =
-                directories.stream().filter(isPossible).toList();
-        List<PlanItem<KeyNode>> skipped =
-                directories.stream().filter(isPossible.negate()).toList();
-        Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
-        Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
-        // Report a skipped directory only if none of its contents are reported.
-        skipped.stream()
-                .filter(isWhole)
-                .forEach(item -> item.blocker()
-                        .ifPresentOrElse(
-                                skip,
-                                () -> skip.accept(
-                                        new TaskFailure.Expired(item.source().key()))));
-        // A directory is not created if all of its contents are skipped.
-        Set<Key> needed =
-                ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
-        List<Step> steps = new ArrayList<>();
-        for (PlanItem<KeyNode> item : possible) {
-            List<Write> writes = new ArrayList<>();
-            if (item.place() == TargetState.FREE
-                    && (isWhole.test(item) || needed.contains(item.source().key()))) {
-                writes.add(new DirectoryWrite.Create(
-                        item.target(), puts.ttl().apply(item.source()).orElseThrow()));
-            }
-            if (puts.isMove() && isWhole.test(item)) {
-                writes.add(new DirectoryWrite.Delete(item.source().key()));
-            }
-            if (!writes.isEmpty()) {
-                steps.add(new Step(item, new Mutation.Group(writes)));
-            }
-        }
-        return steps;
-    }
-
-    private static Set<Key> ancestors(Stream<? extends PlanItem<?>> items) {
-        return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
-    }
-
     /** Tolerates a directory that already exists, because another client may have created it after planning. */
     @Override
     public Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
         return DirectoryWrite.isAlreadyThere(failed.write(), failed.outcome())
                 ? Optional.empty()
-                : Optional.of(NodeWrites.failure(failed, wanted));
+                : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
     }
 
     /** Collects only the children that are targets of the plan, because the directory may be very large. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Converts v3 key-values and events to the model that both APIs share. Stateless. */
 public final class Pairs {
 
-    private static final ByteString DIRECTORY_MARK = bytes(DirectoryNode.MARKER);
+    private static final ByteString DIRECTORY_MARK = bytes(KeyEntry.MARKER);
 
     private Pairs() {}
 

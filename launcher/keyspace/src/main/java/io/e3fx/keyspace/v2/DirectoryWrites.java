@@ -1,0 +1,63 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.keyspace.task.TaskFailure;
+import java.util.Optional;
+
+/** Builds the writes of v2 directories, and interprets their failures. The builders return empty for a key. */
+public final class DirectoryWrites {
+    private DirectoryWrites() {}
+
+    public static Optional<Write> create(KeyNode node, Ttl ttl) {
+        return path(node).map(path -> new DirectoryWrite.Create(path, ttl));
+    }
+
+    public static Optional<Write> update(KeyNode node, Ttl ttl) {
+        return path(node).map(path -> new DirectoryWrite.Update(path, ttl));
+    }
+
+    public static Optional<Write> refresh(KeyNode node, Ttl.Seconds ttl) {
+        return path(node).map(path -> new Write.SetTtl(path, ttl, Guard.NONE));
+    }
+
+    /** The write succeeds only if the directory is empty. */
+    public static Optional<Write> delete(KeyNode node) {
+        return path(node).map(DirectoryWrite.Delete::new);
+    }
+
+    private static Optional<Key> path(KeyNode node) {
+        return node instanceof DirectoryNode ? Optional.of(node.key()) : Optional.empty();
+    }
+
+    /** Returns the failure for an error that only v2 reports. */
+    public static Optional<TaskFailure> failure(Mutation.Step failed) {
+        Key key = failed.write().key();
+        return switch (errorCode(failed.outcome())) {
+            case ErrorCode.KEY_EXISTS -> Optional.of(new TaskFailure.Exists(key));
+            case ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of(new TaskFailure.HiddenKeysRemain(key));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Whether a write was rejected because a directory or another key already occupies the target path. */
+    public static boolean isOccupied(WriteOutcome outcome) {
+        int code = errorCode(outcome);
+        return code == ErrorCode.KEY_EXISTS || code == ErrorCode.NOT_A_FILE;
+    }
+
+    private static int errorCode(WriteOutcome outcome) {
+        return outcome instanceof WriteOutcome.Rejected(RejectedException rejected)
+                ? rejected.error().errorCode().orElse(0)
+                : 0;
+    }
+}

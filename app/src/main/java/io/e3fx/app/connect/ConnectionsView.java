@@ -104,7 +104,8 @@ public final class ConnectionsView extends VBox {
                             "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
         }
         VBox lines = new VBox(name, Nodes.label(connection.form().withSshHost(first), "connection-address"));
-        HBox words = new HBox(mark(connection.colour()), lines);
+        HBox words = new HBox(
+                connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()), lines);
         words.setAlignment(Pos.CENTER_LEFT);
         words.getStyleClass().add("connection-words");
         Button open = new Button();

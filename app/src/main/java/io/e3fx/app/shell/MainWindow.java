@@ -22,6 +22,8 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.PagesHost;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Ticker;
@@ -38,6 +40,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Tab;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -298,17 +301,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public Optional<Workspace> showOtherApi() {
+    public Workspace showOtherApi() {
         ClusterPages pages = tabs.selected().orElseThrow();
         ApiVersion other = pages.access().api().other();
-        if (!pages.hasOther()) {
-            warn(context.texts().get("keyspace.missing", other));
-            return Optional.empty();
-        }
+
         pages.show(other);
         settingsStore.rememberKeyspace(pages.access());
         focusPage();
-        return workspace();
+        return pages.shown();
     }
 
     @Override
@@ -337,8 +337,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         switch (others.size()) {
             case 0 -> warn(page.texts().get("copyToCluster.none"), page.texts().get("menu.connect"), connections::add);
             case 1 -> shown.accept(others.getFirst());
-            default ->
-                new OtherClusterDialog(stage, others, other -> title(other.cluster()), page.texts(), shown).show();
+            default -> {
+                ComboBox<Workspace> choice = new Controls(page.texts(), "copyToCluster")
+                        .choice("cluster", others, other -> title(other.cluster()));
+                choice.setId("other-cluster");
+                new Form(stage, Icon.COPY, page.texts(), "copyToCluster")
+                        .input(choice.getAccessibleText(), choice)
+                        .confirm(() -> shown.accept(choice.getValue()));
+            }
         }
     }
 

@@ -16,6 +16,8 @@ final class FittedDialogPane extends DialogPane {
     /** A window that exceeds its minimum by more than a title bar was enlarged by the user. */
     private static final double MAX_SLACK_PIXELS = 60;
 
+    private double openingWidth;
+
     FittedDialogPane() {
         sceneProperty().flatMap(Scene::yProperty).subscribe((_, _) -> requestLayout());
     }
@@ -38,7 +40,10 @@ final class FittedDialogPane extends DialogPane {
                 Math.min(Math.ceil(prefHeight(Math.max(getWidth(), minWidth(-1))) + frameHeight()), screen.getHeight());
         double before = stage.getMinHeight();
         boolean isEnlarged = before > 0 && stage.getHeight() > before + MAX_SLACK_PIXELS;
-        stage.setMinWidth(Math.min(minWidth(-1), screen.getWidth()));
+        if (before == 0) {
+            openingWidth = Math.max(minWidth(-1), Math.min(prefWidth(-1), maxWidth(-1)));
+        }
+        stage.setMinWidth(Math.min(openingWidth + 2 * getScene().getX(), screen.getWidth()));
         stage.setMinHeight(height);
         if (stage.getHeight() < height - 1 || (height != before && !isEnlarged)) {
             stage.setHeight(height);

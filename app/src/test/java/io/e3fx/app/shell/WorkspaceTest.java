@@ -227,8 +227,8 @@ class WorkspaceTest {
         public void showOtherCluster() {}
 
         @Override
-        public Optional<Workspace> showOtherApi() {
-            return Optional.empty();
+        public Workspace showOtherApi() {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -56,7 +56,9 @@ public final class LeasesTool implements Tool {
 
     private void addUnsupported(CommandTable commands, ToolPanes panes) {
         EmptyState empty = new EmptyState();
-        Button other = Nodes.button(Icon.KEY, page.text("leases.showV3"), () -> commands.run(AppCommand.OTHER_API));
+        Button other = commands.bind(
+                AppCommand.OTHER_API,
+                Nodes.button(Icon.KEY, page.text("leases.showV3"), () -> commands.run(AppCommand.OTHER_API)));
         empty.display(Icon.CLOCK, page.text("leases.title"), page.text("leases.v2"), other);
         panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, empty);
     }

@@ -93,7 +93,9 @@ public final class StorageTool implements Tool {
                 Icon.STORAGE,
                 page.text("storage.title"),
                 page.text("storage.v2"),
-                Nodes.button(Icon.KEY, page.text("storage.showV3"), () -> commands.run(AppCommand.OTHER_API)));
+                commands.bind(
+                        AppCommand.OTHER_API,
+                        Nodes.button(Icon.KEY, page.text("storage.showV3"), () -> commands.run(AppCommand.OTHER_API))));
         return empty;
     }
 }

@@ -73,6 +73,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.scope().add(changesView::close);
         page.scope().add(tasksView::close);
+        page.scope().watch(commands.enabledProperty(AppCommand.WRITE), changesView::setWritable);
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         EditorViewModel editor = page.cluster().editor();

@@ -50,6 +50,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Button undo;
     private final Button redo;
+    private boolean isWritable = true;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -120,14 +121,21 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
+    void setWritable(boolean now) {
+        isWritable = now;
+        showSelected();
+    }
+
     private void showSelected() {
         Optional<JournalEntry> selected = selected();
         details.show(selected);
-        undo.setDisable(selected.filter(
-                        entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
-                .isEmpty());
-        redo.setDisable(selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
-                .isEmpty());
+        undo.setDisable(!isWritable
+                || selected.filter(entry ->
+                                entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
+                        .isEmpty());
+        redo.setDisable(!isWritable
+                || selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
+                        .isEmpty());
     }
 
     private void undoOrRedo(Direction direction) {

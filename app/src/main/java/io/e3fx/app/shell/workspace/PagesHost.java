@@ -2,7 +2,6 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.PageHost;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 
@@ -18,8 +17,8 @@ public interface PagesHost extends PageHost {
     /** Starts the local cluster of the selected tab. */
     void startLocalCluster();
 
-    /** Switches the selected tab to its other keyspace and returns that page; absent if the cluster has only one. */
-    Optional<Workspace> showOtherApi();
+    /** Switches the selected tab to its other keyspace and returns that page. */
+    Workspace showOtherApi();
 
     /** Switches to another open cluster, asking which if there are several, and runs the action on its page. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);

@@ -393,7 +393,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** The destination page does the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
         List<Key> keys = operations.selectedOrAll();
-        host.showOtherApi().ifPresent(other -> other.operations.copyFrom(cluster, keys));
+        host.showOtherApi().operations.copyFrom(cluster, keys);
     }
 
     private void copyToCluster(PagesHost host) {

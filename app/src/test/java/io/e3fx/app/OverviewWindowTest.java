@@ -46,7 +46,7 @@ class OverviewWindowTest extends KitWindow {
         driver.expect("Cancel has the focus", () -> driver.hasFocus("#dialog-cancel"));
         driver.tabTo("#dialog-action");
         driver.press(KeyCode.SPACE);
-        driver.expect("the result", () -> driver.showsPartly("NOSPACE is disarmed"));
+        driver.expect("the result", () -> driver.showsPartly("NOSPACE was disarmed"));
     }
 
     @Test

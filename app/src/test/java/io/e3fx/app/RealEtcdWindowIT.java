@@ -201,7 +201,7 @@ class RealEtcdWindowIT {
                         .setText("production"));
         driver.click("#dialog-action");
 
-        driver.await("the alarm is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE is disarmed."));
+        driver.await("the alarm is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE was disarmed."));
         driver.await("the banner disappears", () -> driver.shows("Live") && !driver.shows(ALARM));
         assertThat(etcdctl("alarm", "list")).isBlank();
         etcdctl("put", "/new", "accepted");

@@ -8,7 +8,6 @@ import io.e3fx.app.keys.browser.LinesPane;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
@@ -126,10 +125,6 @@ class WindowBenchmark {
         };
 
         TextField find = driver.robot().lookup("#search-words").query();
-        Runnable clear = () -> {
-            find.clear();
-            driver.workspace().run(AppCommand.REFRESH);
-        };
         assertAll(
                 () -> compare(
                         "first rows",
@@ -140,7 +135,7 @@ class WindowBenchmark {
                 () -> compare(
                         "first match",
                         "/big/key5",
-                        clear,
+                        find::clear,
                         () -> find.setText("/big/key5"),
                         () -> find.getScene().lookup("#search-results") instanceof ListView<?> hits
                                 && !hits.getItems().isEmpty()));

@@ -234,8 +234,10 @@ final class ClusterTabs implements AutoCloseable {
 
     private void showTotal(Tab tab) {
         Node icon = tab.getGraphic();
+        tab.getStyleClass().add("marked-tab");
         tab.contentProperty()
-                .subscribe(_ -> pages(tab).ifPresent(pages -> tab.setGraphic(new TabMark(icon, pages.total(), texts))));
+                .subscribe(_ -> pages(tab)
+                        .ifPresent(pages -> tab.setGraphic(new TabMark(icon, tab.getText(), pages.total(), texts))));
     }
 
     private void close(Tab tab) {

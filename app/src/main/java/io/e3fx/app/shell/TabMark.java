@@ -11,18 +11,22 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** The graphic of a cluster's tab: its icon or colour, its key count, and a badge while it has an alarm or an outage. */
+/** The graphic of a cluster's tab: its icon or colour, title and key count, and a badge while it has an alarm or an outage. */
 final class TabMark extends HBox {
 
     private final Texts texts;
     private final Label badge = Nodes.label("", "tag", "tab-problem");
 
-    TabMark(Node icon, Node total, Texts texts) {
+    TabMark(Node icon, String title, Node total, Texts texts) {
         this.texts = texts;
         getStyleClass().add("tab-marks");
         setAlignment(Pos.CENTER_LEFT);
         getChildren()
-                .setAll(icon, total, Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()));
+                .setAll(
+                        icon,
+                        new Label(title),
+                        total,
+                        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()));
     }
 
     void show(ClusterViewModel cluster) {

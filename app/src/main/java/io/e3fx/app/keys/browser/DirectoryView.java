@@ -194,14 +194,8 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private void explain(TreeRow status) {
         empty.display(
                 status instanceof TreeRow.Loading ? Icon.STARTING : Icon.INFO,
-                describe(status),
+                KeyCell.status(status, texts),
                 status instanceof TreeRow.Unreadable unreadable ? unreadable.problem() : "");
-    }
-
-    private String describe(TreeRow status) {
-        boolean isStopped = status instanceof TreeRow.Unreadable
-                || status.equals(new TreeRow.Nothing(status.path(), TreeRow.Reason.CANCELLED));
-        return isStopped ? texts.get("directory.incomplete") : KeyCell.title(status, texts);
     }
 
     private String summary(Key directory, Children listed, Optional<TreeRow> status) {
@@ -210,7 +204,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         if (status.isEmpty() && listed.directoryCount() == 0) {
             return total.orElse("");
         }
-        String level = status.map(this::describe)
+        String level = status.map(row -> KeyCell.status(row, texts))
                 .orElseGet(() -> texts.get("directory.summary", listed.keyCount(), listed.directoryCount()));
         return total.map(keys -> texts.get("directory.total", keys, level)).orElse(level);
     }

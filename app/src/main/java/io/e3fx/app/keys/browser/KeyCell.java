@@ -209,7 +209,8 @@ final class KeyCell extends HBox {
         fold.setVisible(now.state() != TreeLine.State.LEAF);
         fold.show(now.state() == TreeLine.State.OPEN ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT);
         glyph.show(glyphOf(now));
-        Nodes.show(cancel, now.row() instanceof TreeRow.Loading);
+        TreeRow status = now.row() instanceof TreeRow.Node node ? node.status().orElse(node) : now.row();
+        Nodes.show(cancel, status instanceof TreeRow.Loading);
         Nodes.style(name, "remark", !now.isNode());
         Nodes.style(badge, "ttl", hasTtl());
         Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
@@ -232,7 +233,7 @@ final class KeyCell extends HBox {
                     Duration.between(clock.instant(), entry.expiration().orElseThrow()));
         }
         showName(shownName);
-        preview.setText(row.status().map(status -> title(status, texts)).orElse(entry.valuePreview()));
+        preview.setText(row.status().map(status -> status(status, texts)).orElse(entry.valuePreview()));
         badge.setText(
                 entry.hasUnknownTtl()
                         ? texts.get("details.lease")
@@ -269,7 +270,14 @@ final class KeyCell extends HBox {
         };
     }
 
-    static String title(TreeRow row, Texts texts) {
+    /** Describes a placeholder outside its own row, where a click does not retry. */
+    static String status(TreeRow row, Texts texts) {
+        boolean isStopped = row instanceof TreeRow.Unreadable
+                || row.equals(new TreeRow.Nothing(row.path(), TreeRow.Reason.CANCELLED));
+        return isStopped ? texts.get("directory.incomplete") : title(row, texts);
+    }
+
+    private static String title(TreeRow row, Texts texts) {
         return switch (row) {
             case TreeRow.Loading loading
             when loading.bytes() > 0 ->

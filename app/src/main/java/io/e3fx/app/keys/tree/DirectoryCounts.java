@@ -4,12 +4,11 @@ import io.e3fx.app.session.KeyCounter;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
-import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -113,20 +112,21 @@ public final class DirectoryCounts {
                 .filter(Objects::nonNull)
                 .forEach(state -> {
                     state.changedRevision = watchedRevision;
-                    if (event.isDelete() && event.revision() > state.countedRevision) {
-                        state.count = state.count.flatMap(count -> afterDelete(count, event.node()));
+                    if (event.revision() > state.countedRevision) {
+                        state.count = state.count.flatMap(count -> estimate(count, event));
                     }
                 });
     }
 
-    /** Keeps a lower bound true. v2 reports the delete of a directory without its keys. */
-    private Optional<KeyCount> afterDelete(KeyCount count, KeyNode deleted) {
-        if (count.precision() != Precision.AT_LEAST) {
-            return Optional.of(count);
+    /** Follows changes until the recount. v2 reports the delete of a directory without its keys. */
+    private Optional<KeyCount> estimate(KeyCount count, Event event) {
+        if (event.node() instanceof DirectoryNode) {
+            return event.isDelete() && isV2() ? Optional.empty() : Optional.of(count);
         }
-        return deleted instanceof KeyEntry
-                ? Optional.of(new KeyCount(Math.max(0, count.keys() - 1), Precision.AT_LEAST))
-                : Optional.of(count).filter(_ -> !isV2());
+        // A change can be reported twice, so a lower bound never grows.
+        int added = count.precision() == Precision.AT_LEAST ? 0 : 1;
+        return Optional.of(
+                new KeyCount(Math.max(0, count.keys() + (event.isDelete() ? -1 : added)), count.precision()));
     }
 
     /** Marks all counts as outdated, and discards the response to a count in flight. */

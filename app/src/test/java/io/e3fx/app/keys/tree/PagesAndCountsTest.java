@@ -142,7 +142,7 @@ class PagesAndCountsTest {
         model.counts().setActive(false);
         watch(keys.put("/big/d/c", "v"));
         pass(5);
-        assertThat(count(BIG)).contains(new KeyCount(2, Precision.OUTDATED));
+        assertThat(count(BIG)).contains(new KeyCount(3, Precision.OUTDATED));
 
         model.counts().setActive(true);
         pass(1);

@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
@@ -49,6 +50,26 @@ class BannersWindowTest extends KitWindow {
                     .hasSize(1);
         }
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void watchedKeyNoticeSharesTheSlotAndFollowsTheTab() {
+        connect();
+        driver.reveal("/first");
+        driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
+        List<Bounds> page = bounds(".workspace");
+
+        put("/first", "new");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the notice", () -> driver.isUsable("#banners #notice"));
+        assertThat(bounds(".workspace")).isNotEmpty().isEqualTo(page);
+
+        raiseAlarm();
+        driver.expect("one banner", () -> driver.count(".banner") == 1 && driver.shows("1 more"));
+
+        driver.robot().clickOn("Home");
+        driver.click("#notice-close");
+        driver.expect("no banner", () -> driver.count(".banner") == 0);
     }
 
     @ParameterizedTest

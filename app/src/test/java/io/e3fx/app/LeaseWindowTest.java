@@ -61,6 +61,24 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
+    void timeTravelDisablesLeaseChanges() {
+        cluster.put("/held", "1", cluster.grantLease(Duration.ofMinutes(10)));
+        put("/later", "1");
+        connect();
+        driver.reveal("/held");
+        driver.click("#lease");
+        List<String> buttons = List.of("#leases-grant", "#leases-keep", "#leases-revoke");
+
+        for (boolean isPast : List.of(true, false)) {
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.BROWSE_REVISION));
+            driver.advance(Duration.ofSeconds(1));
+            driver.open("leases");
+            driver.expect("the lease", () -> driver.isUsable("#leases-copy"));
+            assertThat(buttons).allMatch(button -> driver.isUsable(button) != isPast);
+        }
+    }
+
+    @Test
     void extendsAndRemovesTheTtlOfAnExpiringV3Key() {
         for (int ttl : List.of(900, 300)) {
             cluster.put("/session/" + ttl, "held", cluster.grantLease(Duration.ofSeconds(ttl)));

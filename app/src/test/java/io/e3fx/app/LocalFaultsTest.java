@@ -95,6 +95,20 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void timeTravelDisablesExperiments() {
+        put("/k", "1");
+        put("/k", "2");
+        driver.switchTo(ApiVersion.V3);
+
+        for (boolean isPast : List.of(true, false)) {
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.BROWSE_REVISION));
+            driver.advance(Duration.ofSeconds(1));
+            driver.open("experiments");
+            assertThat(driver.isUsable("#experiment-action")).isEqualTo(!isPast);
+        }
+    }
+
+    @Test
     void readsFromAConnectedMemberOrReportsNoQuorum() {
         String first = readFrom();
         BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
@@ -124,6 +138,7 @@ class LocalFaultsTest extends KitWindow {
         driver.expect("the member is shown as paused", () -> driver.shows("Paused"));
         driver.advance(Duration.ofSeconds(30));
         driver.expect("there is no quorum", () -> driver.showsPartly("No quorum"));
+        assertThat(driver.count("#banners .banner.danger")).isEqualTo(1);
         assertThat(driver.shows("Live")).isFalse();
         edit("mine");
         driver.click("#save");

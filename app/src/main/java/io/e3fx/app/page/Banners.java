@@ -33,6 +33,8 @@ public final class Banners extends HBox {
         EXPERIMENT,
         CONNECTION,
         HEALTH,
+        /** A {@link Notice} from any tab. */
+        NOTICE,
         SNAPSHOT,
         PERMISSION
     }
@@ -51,7 +53,7 @@ public final class Banners extends HBox {
     private final PopoverButton more = new PopoverButton(new VBox(fullText, others), VPos.TOP);
     private final Texts texts;
 
-    Banners(Texts texts) {
+    public Banners(Texts texts) {
         this.texts = texts;
         setId("banners");
         more.setId("banners-more");

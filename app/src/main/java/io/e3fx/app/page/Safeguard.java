@@ -14,6 +14,9 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.geometry.VPos;
@@ -35,6 +38,7 @@ public final class Safeguard {
     private final PageContext context;
     private final PageHost host;
     private final HBox chips;
+    private final BooleanBinding areWritesBlocked;
     private final ReadOnlyBooleanWrapper isReadOnly = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper areKeysReadOnly = new ReadOnlyBooleanWrapper();
@@ -49,6 +53,8 @@ public final class Safeguard {
         this.host = host;
 
         areKeysReadOnly.bind(isReadOnly.or(cluster.guardStateProperty().isEqualTo(KubernetesGuard.State.GUARDING)));
+        areWritesBlocked = Bindings.createBooleanBinding(
+                () -> areKeysReadOnly.get() || cluster.source().isPast(), areKeysReadOnly, cluster.sourceProperty());
         chips = createChips();
         refresh();
     }
@@ -61,6 +67,11 @@ public final class Safeguard {
     /** Whether keys may not be changed: the connection is read-only, or they are Kubernetes keys. */
     public ReadOnlyBooleanProperty keysReadOnlyProperty() {
         return areKeysReadOnly.getReadOnlyProperty();
+    }
+
+    /** Whether keys are read-only, or the page shows a past revision. */
+    public BooleanExpression writesBlocked() {
+        return areWritesBlocked;
     }
 
     /** Whether the connection allows no change at all, including maintenance and accounts. */

@@ -49,7 +49,6 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
@@ -69,7 +68,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final SettingsStore settingsStore;
     private final Toasts toasts;
     private final StatusLine statusLine;
-    private final NoticeLine notices;
     private final ConnectionCommands connections;
     private final WelcomePage welcome;
     private final ClusterTabs tabs;
@@ -88,7 +86,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.settingsStore = settingsStore;
         this.context = context;
         this.statusLine = new StatusLine(context);
-        this.notices = new NoticeLine(this::bringToFront, context.texts());
         this.connections = new ConnectionCommands(this, settingsStore, context, this::openRemote);
         this.welcome = new WelcomePage(
                 clusters,
@@ -107,7 +104,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 shown.map(page -> page.map(Workspace::commands).orElse(null)));
         palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.texts());
         register();
-        BorderPane root = new BorderPane(tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
+        BorderPane root = new BorderPane(tabs.pane(), top(menu), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
@@ -261,11 +258,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void notice(ShownCluster cluster, Optional<Notice> notice) {
-        notices.show(cluster, notice);
-    }
-
-    private void bringToFront(ShownCluster cluster) {
-        tabs.show(cluster);
+        statusLine.notice(cluster.session().clusterId(), notice, () -> tabs.show(cluster));
     }
 
     @Override

@@ -1,17 +1,25 @@
 package io.e3fx.app.shell;
 
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.text.Durations;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -27,9 +35,14 @@ final class StatusLine {
 
     private final BorderPane slot = new BorderPane();
     private final HBox bar = Nodes.row("status-line", light, word, endpoint, Nodes.grow(slot));
+    private final SequencedMap<Object, NoticeBanner> notices = new LinkedHashMap<>();
+    private final Banners home;
+    private Banners banners;
 
     StatusLine(PageContext context) {
         this.context = context;
+        home = new Banners(context.texts());
+        banners = home;
         word.setId("status-word");
         word.setMinWidth(Label.USE_PREF_SIZE);
         Nodes.shownWhen(
@@ -45,8 +58,41 @@ final class StatusLine {
     }
 
     void show(Optional<Workspace> workspace) {
-        slot.setCenter(workspace.map(Workspace::banners).orElse(null));
+        Banners next = workspace.map(Workspace::banners).orElse(home);
+        if (!next.equals(banners)) {
+            banners.set(Banners.Source.NOTICE, List.of());
+            banners = next;
+            endpoint.setText("");
+            showNotices();
+        }
+        slot.setCenter(banners);
         workspace.ifPresentOrElse(this::showCluster, () -> state(Icon.HOME, "status.none"));
+    }
+
+    /** Sets or clears a cluster's notice, which appears in the banner slot of whichever tab is selected. */
+    void notice(Object clusterId, Optional<Notice> notice, Runnable selectTab) {
+        NoticeBanner previous = notices.remove(clusterId);
+        notice.ifPresent(now -> {
+            NoticeBanner view = previous == null ? new NoticeBanner() : previous;
+            view.dismiss.setOnAction(_ -> {
+                notice(clusterId, Optional.empty(), selectTab);
+                now.seen().run();
+            });
+            view.open.setOnAction(_ -> {
+                view.dismiss.fire();
+                selectTab.run();
+                now.open().run();
+            });
+            view.banner.display(Banner.Tone.INFO, now.message(), "", view.open, view.dismiss);
+            notices.putFirst(clusterId, view);
+        });
+        showNotices();
+    }
+
+    private void showNotices() {
+        banners.set(
+                Banners.Source.NOTICE,
+                notices.values().stream().map(view -> view.banner).toList());
     }
 
     private void showCluster(Workspace workspace) {
@@ -98,5 +144,17 @@ final class StatusLine {
         Nodes.style(light, "stale", shown == Icon.STALE);
         Nodes.style(light, "connecting", shown == Icon.STARTING);
         word.setText(context.texts().get(text, arguments));
+    }
+
+    /** Reused for a cluster's next notice, so that its buttons stay under the pointer and keep the focus. */
+    private final class NoticeBanner {
+        final Banner banner = new Banner();
+        final Button open = Nodes.button(Icon.BELL, context.texts().get("notice.open"), () -> {}, Styles.SMALL);
+        final Button dismiss = Nodes.button(Icon.CLOSE, context.texts().get("notice.close"), () -> {}, Styles.SMALL);
+
+        NoticeBanner() {
+            open.setId("notice");
+            dismiss.setId("notice-close");
+        }
     }
 }

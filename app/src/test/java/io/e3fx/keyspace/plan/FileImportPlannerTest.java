@@ -60,6 +60,15 @@ class FileImportPlannerTest {
     }
 
     @Test
+    void rejectsMoreDroppedFilesThanTheLimit() throws Exception {
+        for (String name : List.of("a", "b", "c", "d", "e")) {
+            Files.writeString(folder.resolve(name), name);
+        }
+        assertThat(plan("a", "b", "c", "d").keyCount()).isEqualTo(4);
+        assertThatThrownBy(() -> plan("a", "b", "c", "d", "e")).isInstanceOf(TooLargeException.class);
+    }
+
+    @Test
     void skipsAndReportsMetadataFiles() throws Exception {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
@@ -87,14 +96,14 @@ class FileImportPlannerTest {
     private Optional<Transfer.Fault> fault(String... names) {
         FileImportPlanner files =
                 new FileImportPlanner(Stream.of(names).map(folder::resolve).toList(), LIMITS);
-        return Transfer.into(Transfer.Kind.COPY, files.names(), Key.of("/t"), '/')
+        return Transfer.into(Transfer.Kind.IMPORT, files.names(), Key.of("/t"), '/')
                 .fault(_ -> false);
     }
 
     private Plan plan(String... names) throws Exception {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
         FileImportPlanner planImport = new FileImportPlanner(files, LIMITS);
-        Transfer transfer = Transfer.into(Transfer.Kind.COPY, planImport.names(), Key.of("/t"), '/');
+        Transfer transfer = Transfer.into(Transfer.Kind.IMPORT, planImport.names(), Key.of("/t"), '/');
         return new Planner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
     }
 }

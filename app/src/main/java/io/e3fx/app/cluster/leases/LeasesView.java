@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -111,7 +110,7 @@ final class LeasesView extends BorderPane {
         Button grant = ui.button("grant", Icon.ADD, () -> grant(time, problem), Styles.ACCENT);
         Nodes.onKey(time, KeyCode.ENTER, grant::fire);
         time.setPrefColumnCount(10);
-        time.disableProperty().bind(page.safeguard().keysReadOnlyProperty());
+        time.disableProperty().bind(page.safeguard().writesBlocked());
         grant.disableProperty().bind(time.disableProperty().or(isGranting));
         List.of(time, grant).forEach(control -> Nodes.show(control, isLive));
         return new VBox(new PageHeader(ui.text("title"), summary, filter, time, grant), problem);
@@ -145,11 +144,11 @@ final class LeasesView extends BorderPane {
         Button copy = ui.button("copy", Icon.COPY, () -> table.selected().ifPresent(this::copy));
         Button revoke = ui.button("revoke", Icon.DELETE, () -> table.selected().ifPresent(confirmRevoke));
         copy.disableProperty().bind(table.selectedProperty().map(Optional::isEmpty));
-        for (Node write : List.of(keep, revoke)) {
-            write.disableProperty()
-                    .bind(copy.disableProperty().or(page.safeguard().keysReadOnlyProperty()));
-            Nodes.show(write, isLive);
-        }
+        revoke.disableProperty().bind(copy.disableProperty().or(page.safeguard().writesBlocked()));
+        // A running keep-alive can always be stopped.
+        keep.disableProperty()
+                .bind(revoke.disableProperty().and(keep.selectedProperty().not()));
+        List.of(keep, revoke).forEach(control -> Nodes.show(control, isLive));
         Runnable show = () -> {
             Optional<Lease> lease = table.selected();
             title.setText(lease.map(one -> ui.text("selected", one.name())).orElse(ui.text("column.id")));

@@ -61,12 +61,13 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         return (HEADER_EM + lane * LANE_EM) * pen.em();
     }
 
-    private static Ink fill(Role role) {
+    static Ink fill(Role role) {
         return switch (role) {
             case LEADER -> Ink.LEADER;
             case FOLLOWER, LEARNER, UP -> Ink.FOLLOWER;
             case NO_LEADER, ISOLATED, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
-            case UNREACHABLE, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
+            case UNREACHABLE -> Ink.GRID;
+            case SILENT, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
         };
     }
 

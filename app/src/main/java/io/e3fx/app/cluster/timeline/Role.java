@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -16,6 +17,8 @@ enum Role {
     NO_LEADER,
     ISOLATED,
     /** The member does not respond, for an unknown reason. */
+    SILENT,
+    /** The member cannot be reached from this computer, and may be healthy. */
     UNREACHABLE,
     STOPPED,
     KILLED,
@@ -36,7 +39,7 @@ enum Role {
                 lastFault
                         .flatMap(Role::causedBy)
                         .or(() -> card.process().map(Role::ofSilent))
-                        .orElse(UNREACHABLE);
+                        .orElse(card.member().observedState() == ObservedState.DOWN ? SILENT : UNREACHABLE);
         };
     }
 
@@ -56,7 +59,7 @@ enum Role {
             case ProcessState.Failed failed -> failed.isKilled() ? KILLED : CRASHED;
             case ProcessState.Paused _ -> PAUSED;
             case ProcessState.Starting _ -> STARTING;
-            case ProcessState.Running _, ProcessState.Stopping _ -> UNREACHABLE;
+            case ProcessState.Running _, ProcessState.Stopping _ -> SILENT;
         };
     }
 

@@ -207,6 +207,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void files(List<Path> files, Key directory) {
+        if (files.size() > LIMITS.maxFiles()) {
+            host.warn(page.text("files.tooMany", LIMITS.maxFiles()));
+            return;
+        }
         FileImportPlanner importPlanner = new FileImportPlanner(files, LIMITS);
         if (importPlanner.names().isEmpty()) {
             host.warn(text("files.none"));

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
@@ -56,7 +57,11 @@ final class TransferDialog extends RequestDialog {
         Request(Activity activity, List<Key> sources, Key place, boolean isComplete) {
             this(
                     activity,
-                    activity == Activity.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY,
+                    switch (activity) {
+                        case MOVE -> Transfer.Kind.MOVE;
+                        case FILES -> Transfer.Kind.IMPORT;
+                        default -> Transfer.Kind.COPY;
+                    },
                     sources,
                     place,
                     isComplete,
@@ -205,7 +210,13 @@ final class TransferDialog extends RequestDialog {
                 this::onPlanned,
                 failure -> {
                     endReading();
-                    showError(PlanWarnings.failure(failure, context));
+                    showError(
+                            request.activity() == Activity.FILES && failure instanceof TooLargeException
+                                    ? context.texts()
+                                            .get(
+                                                    "files.tooMany",
+                                                    OperationCommands.limits().maxFiles())
+                                    : PlanWarnings.failure(failure, context));
                 });
     }
 

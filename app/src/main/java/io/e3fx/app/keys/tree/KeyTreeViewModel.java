@@ -223,15 +223,6 @@ public final class KeyTreeViewModel {
         return expanded.isOpen(directory);
     }
 
-    /** The directories whose children are visible, parents first. */
-    public List<Key> openDirectories() {
-        List<Key> open = new ArrayList<>(expanded.isOpen(top) ? List.of(top) : List.of());
-        for (int i = 0; i < open.size(); i++) {
-            open.addAll(expanded.in(open.get(i)));
-        }
-        return open;
-    }
-
     /** Retries the failed or cancelled load that a placeholder row reports. */
     public void retry(TreeRow placeholder) {
         switch (placeholder) {

@@ -59,7 +59,8 @@ public final class ExperimentsTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
 
-        ExperimentsView view = new ExperimentsView(experiments, texts, this::start, lanes, page.scope());
+        ExperimentsView view = new ExperimentsView(
+                experiments, texts, this::start, page.safeguard().writesBlocked(), lanes, page.scope());
         panes.addClusterSection(ID, texts.get("title"), view);
         panes.banners().add(Banners.Source.EXPERIMENT, banner(view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));

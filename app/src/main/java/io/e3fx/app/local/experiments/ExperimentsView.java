@@ -14,6 +14,7 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.binding.BooleanExpression;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -53,7 +54,12 @@ final class ExperimentsView extends BorderPane {
      * @param lanes shown below the observations
      */
     ExperimentsView(
-            ExperimentsViewModel model, ExperimentTexts texts, Runnable start, Node lanes, Subscriptions scope) {
+            ExperimentsViewModel model,
+            ExperimentTexts texts,
+            Runnable start,
+            BooleanExpression cannotStart,
+            Node lanes,
+            Subscriptions scope) {
         this.model = model;
         this.texts = texts;
         Controls ui = new Controls(texts.texts(), "experiments");
@@ -80,6 +86,7 @@ final class ExperimentsView extends BorderPane {
             }
         });
         action.setId("experiment-action");
+        action.disableProperty().bind(cannotStart.and(model.phaseProperty().isEqualTo(Phase.IDLE)));
         outcome.setId("experiment-outcome");
         getStyleClass().add("experiments");
         List.of(holdLabel, hold, action).forEach(control -> control.setMinWidth(USE_PREF_SIZE));

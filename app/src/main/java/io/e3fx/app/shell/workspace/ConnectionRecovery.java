@@ -42,7 +42,8 @@ final class ConnectionRecovery {
     private void reload(Rollback rollback) {
         replacePage.run();
         String text = page.text("rolledBack", Texts.number(rollback.fromIndex()), Texts.number(rollback.toIndex()));
-        // Unlike a toast, a notice stays until the user has seen it.
+        // The notice stays until it is dismissed, but a draft's conflict may take the banner slot first.
+        page.host().warn(text);
         page.host().notice(page.cluster(), Optional.of(new Notice(text, () -> {}, () -> {})));
     }
 

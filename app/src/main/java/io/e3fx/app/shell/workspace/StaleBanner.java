@@ -119,21 +119,22 @@ final class StaleBanner {
                     "stale.memberData.source",
                     shown.get().endpoint(),
                     Texts.number(shown.get().revision()));
-            warn(now.lacksQuorum() ? "stale.memberData" : "stale.title", source + " " + message, retry, age);
+            String title = texts.get(now.lacksQuorum() ? "stale.memberData" : "stale.title", age);
+            banner.display(Banner.Tone.DANGER, title, source + " " + message, retry);
         } else if (!now.lacksQuorum()) {
-            warn("stale.title", message, retry, age);
+            banner.display(Banner.Tone.DANGER, texts.get("stale.title", age), message, retry);
         } else {
             String title = texts.get(now.endpoint().isEmpty() ? "stale.noQuorum.noData" : "stale.noQuorum", age);
             if (memberData.isOffered()) {
-                banner.display(Banner.Tone.WARNING, title, message, showMemberData, retry);
+                banner.display(Banner.Tone.DANGER, title, message, showMemberData, retry);
             } else {
-                banner.display(Banner.Tone.WARNING, title, message, retry);
+                banner.display(Banner.Tone.DANGER, title, message, retry);
             }
         }
     }
 
-    private void warn(String title, String message, Button button, Object... facts) {
-        banner.display(Banner.Tone.WARNING, context.texts().get(title, facts), message, button);
+    private void warn(String title, String message, Button button) {
+        banner.display(Banner.Tone.WARNING, context.texts().get(title), message, button);
     }
 
     private Button small(Icon icon, String name, Runnable action) {

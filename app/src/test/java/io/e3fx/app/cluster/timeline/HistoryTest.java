@@ -40,12 +40,23 @@ class HistoryTest {
         assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
         assertThat(poll(3_000, 3, 1, DOWN, LEADER, FOLLOWER)).isFalse();
 
-        assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: Unreachable");
+        assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: No response");
         assertThat(roleAt(0, 0)).contains(Role.LEADER);
         assertThat(roleAt(0, 500)).as("between the polls that bracket a change").isEmpty();
         assertThat(history.events()).extracting(TimelineEvent::earliest).containsExactly(at(1_000), at(0), at(0));
-        assertThat(roleAt(0, 2_500)).contains(Role.UNREACHABLE);
+        assertThat(roleAt(0, 2_500)).contains(Role.SILENT);
         assertThat(roleAt(1, 2_500)).contains(Role.LEADER);
+    }
+
+    @Test
+    void memberThatIsOnlyUnreachableIsNotDrawnAsDown() {
+        poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER);
+        poll(1_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
+        poll(2_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
+
+        assertThat(events()).containsExactlyInAnyOrder("m1: Not reachable from here", "m2: No response");
+        assertThat(roleAt(1, 1_500).map(LanePainter::fill)).contains(Palette.Ink.GRID);
+        assertThat(roleAt(2, 1_500).map(LanePainter::fill)).contains(Palette.Ink.DANGER_FILL);
     }
 
     @Test

@@ -144,23 +144,45 @@ class DialogsTest {
     @Test
     void importStartsNothingIfAllFilesAreSkipped(FxRobot robot, @TempDir Path folder) throws Exception {
         Path binary = Files.write(folder.resolve("logo.png"), new byte[] {(byte) 0xff, 0});
-        FileImportPlanner files = new FileImportPlanner(List.of(binary), OperationLimits.defaults());
+        List<Plan> started = drop(robot, binary, Key.of("/d"));
+        Button action = robot.lookup("#dialog-action").queryButton();
+        assertThat(action.getText()).isEqualTo("No changes");
+        robot.clickOn(action);
+        assertThat(robot.lookup("#transfer-place").tryQuery()).isEmpty();
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void acceptsFilesDroppedOnTheRoot(FxRobot robot, @TempDir Path folder) throws Exception {
+        List<Plan> started = drop(robot, Files.writeString(folder.resolve("a.json"), "{}"), Key.ROOT);
+        robot.lookup("#dialog-action").<Button>tryQuery().ifPresent(action -> robot.interact(action::fire));
+        assertThat(started).extracting(Plan::keyCount).containsExactly(1);
+    }
+
+    @Test
+    void namesTheLimitOfDroppedFiles(FxRobot robot, @TempDir Path folder) throws Exception {
+        for (int i = 0; i <= OperationLimits.defaults().maxFiles(); i++) {
+            Files.createFile(folder.resolve("f" + i));
+        }
+        assertThat(drop(robot, folder, Key.of("/d"))).isEmpty();
+        assertThat(robot.lookup(texts.get("files.tooMany", 500)).tryQuery()).isPresent();
+    }
+
+    /** Returns the list that collects the started plans. */
+    private List<Plan> drop(FxRobot robot, Path file, Key directory) {
+        FileImportPlanner files = new FileImportPlanner(List.of(file), OperationLimits.defaults());
         Planner planner = new Planner(keys, OperationLimits.defaults(), kit.clock());
         List<Plan> started = new ArrayList<>();
         robot.interact(() -> new TransferDialog(
                         stage,
-                        new TransferDialog.Request(TaskLabel.Activity.FILES, files.names(), Key.of("/d"), true),
+                        new TransferDialog.Request(TaskLabel.Activity.FILES, files.names(), directory, true),
                         keys.access(),
                         _ -> true,
                         (transfer, progress) -> planner.plan(transfer, files.read(transfer, progress)),
                         context,
                         started::add)
                 .show());
-        Button action = robot.lookup("#dialog-action").queryButton();
-        assertThat(action.getText()).isEqualTo("No changes");
-        robot.clickOn(action);
-        assertThat(robot.lookup("#transfer-place").tryQuery()).isEmpty();
-        assertThat(started).isEmpty();
+        return started;
     }
 
     private record Nothing(OptionalLong current) implements DeleteDialog.Actions {

@@ -33,12 +33,12 @@ public final class FileImportPlanner {
     private int count;
     private long bytes;
 
-    /** Creates a planner for drag-and-dropped files. Files beyond the maximum count are ignored. */
+    /** Creates a planner for drag-and-dropped files. */
     public FileImportPlanner(List<Path> dropped, OperationLimits limits) {
         this.limits = limits;
         for (Path file : dropped) {
             Path name = file.getFileName();
-            if (name != null && files.size() < limits.maxFiles() && !files.containsValue(file)) {
+            if (name != null && !files.containsValue(file)) {
                 Key key = Key.ROOT.child(name.toString());
                 if (files.containsKey(key)) {
                     // Keep both sources, so that the transfer is rejected with SAME_NAME.

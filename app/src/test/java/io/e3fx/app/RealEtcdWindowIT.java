@@ -235,7 +235,7 @@ class RealEtcdWindowIT {
 
         member.restore(snapshot);
 
-        driver.await("the notice", ProcessDriver.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
+        driver.await("the notice", ProcessDriver.START, () -> driver.showsToast("rolled back from revision 4 to 2"));
         driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
         // This put gets revision 3, the same revision that the app's save had before the restore.

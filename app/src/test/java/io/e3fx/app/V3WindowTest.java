@@ -469,7 +469,8 @@ class V3WindowTest extends KitWindow {
         cluster.restore(backup);
         driver.advance(Duration.ofSeconds(3));
 
-        driver.expect("the notice", () -> driver.showsPartly("rolled back from revision 4 to 2"));
+        driver.expect("the notice", () -> driver.showsToast("rolled back from revision 4 to 2"));
+        driver.expect("it stays behind the conflict", () -> driver.shows("1 more"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
         // This put gets revision 3, the same revision that the app's save had before the restore.

@@ -52,7 +52,7 @@ class ArchitectureTest {
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.undo page session.. ui ui.diff
             keys.history: format keys.operations keys.tree page session.. ui ui.diff
-            keys.importexport: format keys.operations keys.tree keys.undo page session.. ui ui.diff
+            keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff
             keys.operations: copyas keys.browser keys.editor keys.tree keys.undo page session.. ui v2
             keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text
             keys.tabs: keys.editor keys.tree page ui

@@ -248,6 +248,37 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    void namesARestoreAfterTheDirectoryOfItsKeys() {
+        put("/mail/a/x", "1");
+        put("/mail/b", "2");
+        cluster.deletePrefix("/mail/");
+        connect();
+        run(AppCommand.DELETED);
+        driver.expect("the deletion", () -> driver.shows("Restore 2 keys"));
+
+        driver.click("#dialog-action");
+
+        driver.expect("the report", () -> driver.showsToast("Restore /mail. Created 2 keys."));
+    }
+
+    @Test
+    void markLeavesRoomForTheNameOfADeepKey() {
+        String key = "/a/b/c/d/e/f/g/leaf";
+        put(key, "first");
+        put(key, "second");
+        connect();
+        driver.reveal(key);
+
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+
+        driver.expect("the mark", () -> rows().contains("leaf first changed since"));
+        Label name =
+                driver.robot().lookup("#key-tree .key-cell:selected .key-name").queryAs(Label.class);
+        driver.expect("the whole name", () -> name.getWidth() >= name.prefWidth(-1));
+    }
+
+    @Test
     void restoresNothingAfterCompaction() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");

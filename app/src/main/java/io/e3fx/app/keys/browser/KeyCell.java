@@ -86,6 +86,7 @@ final class KeyCell extends HBox {
     private static final PseudoClass CHANGED = PseudoClass.getPseudoClass("changed");
     private static final PseudoClass DROP_TARGET = PseudoClass.getPseudoClass("drop-target");
     private static final double INDENT = 15;
+    private static final double MIN_MARKED_NAME_WIDTH = 48;
 
     private final Texts texts;
     private final InstantSource clock;
@@ -167,6 +168,15 @@ final class KeyCell extends HBox {
     /** The displayed key or directory; absent for a placeholder row. */
     Optional<TreeEntry> entry() {
         return entry;
+    }
+
+    /** In a deep row, a key's mark is cut off before its name disappears. Counts are never cut off for a name. */
+    @Override
+    protected void layoutChildren() {
+        boolean isMarkedKey =
+                mark.isVisible() && entry.filter(TreeEntry::isDirectory).isEmpty();
+        name.setMinWidth(isMarkedKey ? Math.min(name.prefWidth(-1), MIN_MARKED_NAME_WIDTH) : 0);
+        super.layoutChildren();
     }
 
     @Override

@@ -207,12 +207,17 @@ final class DeletedDialog extends PastDialog<Deletions> {
     /** Selects the innermost path that contains the wanted keys, so that a restore there includes them all. */
     private void browse() {
         DeletedKey first = wanted().getFirst();
-        Key common = first.key();
-        while (!wanted().getLast().key().isAtOrBelow(common)) {
-            common = common.parent();
-        }
+        Key common = commonPath(first.key(), wanted().getLast().key());
         close();
         travel.accept(common, first.lastRevision());
+    }
+
+    static Key commonPath(Key first, Key second) {
+        Key common = first;
+        while (!second.isAtOrBelow(common)) {
+            common = common.parent();
+        }
+        return common;
     }
 
     @Override

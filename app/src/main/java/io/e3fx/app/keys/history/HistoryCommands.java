@@ -120,16 +120,16 @@ public final class HistoryCommands {
 
     /** Offers to restore this key, and the deleted keys below it. */
     public void showDeleted(Key path) {
-        new DeletedDialog(page, path, past, revisions, this::travelTo, keys -> restore(path, keys)).show();
+        new DeletedDialog(page, path, past, revisions, this::travelTo, this::restore).show();
     }
 
-    private void restore(Key path, List<KeyEntry> keys) {
-
+    private void restore(List<KeyEntry> keys) {
         Key first = keys.getFirst().key();
+        Key path = keys.stream().map(KeyEntry::key).reduce(first, DeletedDialog::commonPath);
 
         cluster.readLive();
         operations.run(
-                new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
+                new TaskLabel(Activity.RESTORE, path.toString()),
                 Plan.restoring(keys, page.context().clock().instant()),
                 () -> cluster.keys().reveal(first));
     }

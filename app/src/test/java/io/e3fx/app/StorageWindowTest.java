@@ -76,6 +76,25 @@ class StorageWindowTest extends KitWindow {
     }
 
     @Test
+    void keepsTheLastReportedSizeAndTheOutdatedMarkInAnOutage() {
+        connect();
+        driver.click("#page-storage");
+        driver.click("#storage-scan");
+        driver.expect("the result", () -> driver.showsPartly("That is 8."));
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT1);
+        put("/large", "x".repeat(500_000));
+        driver.advance(Duration.ofSeconds(2));
+
+        cluster.members().getFirst().kill();
+        driver.advance(Duration.ofSeconds(5));
+        driver.click("#page-storage");
+
+        assertThat(driver.shows("0 of 1 up")).isTrue();
+        assertThat(driver.showsPartly("That is 58.")).as("the size").isTrue();
+        assertThat(driver.showsPartly("Outdated")).as("the mark").isTrue();
+    }
+
+    @Test
     void opensAtTheFirstLevelThatBranches() {
         cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         put("/registry/pods/web", "1");

@@ -18,6 +18,7 @@ import io.e3fx.launcher.usage.SnapshotUsage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
@@ -73,7 +74,7 @@ public final class StorageTool implements Tool {
         }
         StorageTexts texts =
                 new StorageTexts(page.context().texts(), page.context().failureMessages());
-        StorageView view = new StorageView(model, members, isSnapshot, texts, name -> {
+        StorageView view = new StorageView(model, lastAnswered(), isSnapshot, texts, name -> {
             Key key = Key.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
@@ -85,6 +86,17 @@ public final class StorageTool implements Tool {
         });
         page.scope().add(ticker::stop);
         return view;
+    }
+
+    /** The latest poll that any member answered, so that an outage does not bring back the figures of the scan. */
+    private ObservableValue<ObservedCluster> lastAnswered() {
+        var answered = new SimpleObjectProperty<>(members.getValue());
+        page.scope().watch(members, cluster -> {
+            if (cluster.etcdIndex().isPresent()) {
+                answered.set(cluster);
+            }
+        });
+        return answered;
     }
 
     private Node unsupported(CommandTable commands) {

@@ -15,10 +15,12 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +46,12 @@ final class History {
     private final Map<Metric, Track<Double>> metrics = new EnumMap<>(Metric.class);
     private final Track<Boolean> writes = new Track<>(MAX_WRITE_SILENCE);
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
+    private final NavigableSet<Instant> faultTimes = new TreeSet<>();
     private final GapDetector gaps = new GapDetector();
     private @Nullable Observation previous;
     private @Nullable ObservedMember leader;
     private Optional<Instant> lastPoll = Optional.empty();
+    private Optional<Instant> lastPollBeforeElection = Optional.empty();
     private Instant nextLatency = Instant.MIN;
     private Duration slowestWrite = Duration.ZERO;
 
@@ -71,6 +75,9 @@ final class History {
         }
         if (!now.cards().isEmpty()) {
             lastPoll = Optional.of(now.at());
+            if (!hasNewLeader(now)) {
+                lastPollBeforeElection = lastPoll;
+            }
         }
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
     }
@@ -78,7 +85,7 @@ final class History {
     void record(ProbeEvent event) {
         Optional<WriteGap> gap = gaps.accept(event);
         gap.ifPresent(this::add);
-        if (gap.isPresent() || event instanceof ProbeEvent.Interrupted) {
+        if (gap.isPresent() || gaps.open().isPresent() || event instanceof ProbeEvent.Interrupted) {
             writes.interrupt();
             metric(Metric.WRITE_LATENCY).interrupt();
         }
@@ -119,7 +126,10 @@ final class History {
     /** Returns the events, newest first, including any write gap that is still in progress. */
     List<TimelineEvent> events() {
         return Stream.concat(gaps.open().stream(), events.reversed().stream())
-                .sorted(Comparator.comparing(TimelineEvent::at).reversed())
+                .map(event -> event instanceof WriteGap gap ? fromItsCause(gap) : event)
+                .sorted(Comparator.comparing(TimelineEvent::at)
+                        .thenComparing(event -> event instanceof WriteGap)
+                        .reversed())
                 .toList();
     }
 
@@ -127,7 +137,21 @@ final class History {
         return Stream.concat(events.stream(), gaps.open().stream())
                 .filter(WriteGap.class::isInstance)
                 .map(WriteGap.class::cast)
+                .map(this::fromItsCause)
                 .toList();
+    }
+
+    /** A probe that was in flight when a fault was injected is no evidence of an outage before that fault. */
+    private WriteGap fromItsCause(WriteGap gap) {
+        Instant fault = faultTimes.ceiling(gap.at());
+        return fault == null || fault.isAfter(gap.at().plus(GapDetector.MIN_GAP))
+                ? gap
+                : new WriteGap(
+                        fault,
+                        gap.atLeast().minus(Duration.between(gap.at(), fault)),
+                        gap.lastWrite(),
+                        gap.until(),
+                        gap.hasEnded());
     }
 
     private void recordAbsent(Observation now) {
@@ -162,8 +186,13 @@ final class History {
 
     private void recordRole(Observation now, Card card, Lane lane, boolean hasJoined) {
         Optional<IssuedCommand> command = now.lastFault().apply(lane.name());
-        Role role = Role.of(card, command);
+        command.map(IssuedCommand::at).ifPresent(faultTimes::add);
         Optional<Role> before = lane.roles().current();
+        Role polled = Role.of(card, command);
+        // A member that has yet to learn the result of an election is not isolated.
+        Role role = polled == Role.ISOLATED && !before.equals(Optional.of(polled)) && hasNewLeader(now)
+                ? Role.NO_LEADER
+                : polled;
         Optional<Instant> knownTime = command.filter(
                         issued -> Role.causedBy(issued).equals(Optional.of(role)))
                 .map(IssuedCommand::at);
@@ -176,6 +205,13 @@ final class History {
             knownTime.ifPresentOrElse(at -> lane.roles().backdate(at, role), lane.roles()::interrupt);
         }
         lane.roles().observe(now.at(), role);
+    }
+
+    private boolean hasNewLeader(Observation now) {
+        return now.cluster()
+                .leader()
+                .filter(current -> leader != null && !leader.id().equals(current.id()))
+                .isPresent();
     }
 
     private void recordFaults(Observation now, Lane lane) {
@@ -224,12 +260,12 @@ final class History {
         if (isSameMember && term.isEmpty()) {
             return;
         }
-        // A deposed leader may be the only one to respond to a poll.
-        if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0)) {
+        // A deposed leader may be the only one to respond to a poll, and a new one may still report the old term.
+        if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0) + (isSameMember ? 0 : 1)) {
             return;
         }
         if (isSameMember ? knownTerm.isPresent() && !term.equals(knownTerm) : leader != null) {
-            add(new Elected(lastPoll.orElse(at), at, member.name(), term));
+            add(new Elected(lastPollBeforeElection.orElse(at), at, member.name(), term));
         }
         leader = member;
     }
@@ -308,6 +344,7 @@ final class History {
         lanes.values().removeIf(lane -> lane.roles().isEmpty());
         metrics.values().forEach(track -> track.dropBefore(oldest));
         writes.dropBefore(oldest);
+        faultTimes.headSet(oldest).clear();
         events.removeIf(event -> (event instanceof WriteGap gap ? gap.until() : event.at()).isBefore(oldest));
     }
 

@@ -77,6 +77,29 @@ class HistoryTest {
     }
 
     @Test
+    void probeInFlightDuringAKillDoesNotPredateTheOutage() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        acknowledge(100);
+        send(300, 1_800);
+        commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(400)));
+        poll(2_000, 2, 1, DOWN, FOLLOWER);
+
+        assertThat(events()).containsExactly("No writes for at least 1.1 s", "m0: Killed");
+        assertThat(history.gaps()).extracting(TimelineEvent::at).containsExactly(at(400));
+        assertThat(history.metric(Metric.WRITE_LATENCY).current()).isEmpty();
+    }
+
+    @Test
+    void pollDuringAnElectionReportsNoOldTermAndNoIsolation() {
+        poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER);
+        poll(1_000, 2, 1, DOWN, LEADER, LEADERLESS);
+        poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER);
+
+        assertThat(events()).containsExactly("m1 elected leader, term 3", "m2: No leader", "m0: No response");
+        assertThat(history.events().getFirst().earliest()).isEqualTo(at(0));
+    }
+
+    @Test
     void partitionIsDatedByItsCommand() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         commands.put("m1", new IssuedCommand(new ClusterCommand.Isolate("m1", Duration.ofSeconds(9)), at(200)));

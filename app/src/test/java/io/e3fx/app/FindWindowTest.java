@@ -35,6 +35,7 @@ class FindWindowTest extends KitWindow {
         driver.choose(AppCommand.EDIT);
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("new");
+        assertThat(driver.isUsable("#delete")).isFalse();
         driver.click("#save");
         assertThat(get("/app/two")).isEqualTo("new");
         driver.click("#search-close");

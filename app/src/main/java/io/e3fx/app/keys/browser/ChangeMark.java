@@ -26,7 +26,7 @@ public final class ChangeMark extends Label {
         Nodes.style(this, "deleted", tally.deleted() > 0);
         Nodes.style(this, "added", tally.deleted() + tally.changed() == 0);
         setText(format(isDirectory ? "travel.mark.directory" : "travel.mark.key", tally));
-        return ", " + (isDirectory ? format("travel.since", tally) : getText());
+        return ", " + (isDirectory ? tally.describe(texts) : getText());
     }
 
     private String format(String name, Tally tally) {

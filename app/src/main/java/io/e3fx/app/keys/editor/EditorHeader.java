@@ -33,6 +33,7 @@ final class EditorHeader extends HBox {
     private final Button save;
     private final Button revert;
     private final Button delete;
+    private final BooleanExpression isNotViewing;
     private final ToggleButton compare = new ToggleButton();
     private Optional<Key> shownPath = Optional.empty();
 
@@ -65,6 +66,9 @@ final class EditorHeader extends HBox {
                         .map(state -> !(state instanceof EditState.Editing editing && editing.canSave())));
         revert.setId("revert");
         delete.setId("delete");
+        isNotViewing = BooleanExpression.booleanExpression(
+                model.stateProperty().map(state -> !(state instanceof EditState.Viewing)));
+        delete.disableProperty().bind(isNotViewing);
         compare.setId("compare");
         revert.setTooltip(new Tooltip(texts.get("editor.revert")));
         for (ButtonBase button : List.of(edit, save, revert, compare)) {
@@ -102,7 +106,8 @@ final class EditorHeader extends HBox {
         boolean isBusy = state.typed().isPresent() && !isEditing;
         boolean isMerging = page instanceof EditorPages.Page.Merging;
         Nodes.show(edit, isViewing);
-        Nodes.show(delete, isViewing);
+        // Keeps its place during an edit, so that the second click of a double-click on Save cannot hit it.
+        Nodes.show(delete, isViewing || isEditing || isBusy);
         Nodes.show(save, (isEditing || isBusy) && !isMerging);
         Nodes.show(revert, (isEditing || isBusy) && !isMerging);
         Nodes.show(compare, (isEditing || isBusy) && !isMerging);
@@ -116,7 +121,7 @@ final class EditorHeader extends HBox {
     void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {
         edit.disableProperty().bind(canEdit.not());
         save.disableProperty().bind(canSave.not());
-        delete.disableProperty().bind(canDelete.not());
+        delete.disableProperty().bind(canDelete.not().or(isNotViewing));
     }
 
     private void delete() {

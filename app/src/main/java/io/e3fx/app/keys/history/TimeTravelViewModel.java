@@ -292,7 +292,7 @@ final class TimeTravelViewModel implements AutoCloseable {
                 .join(
                         revision == newest
                                 ? page.text("travel.hint")
-                                : page.text("travel.since", all.added(), all.changed(), all.deleted()),
+                                : all.describe(page.context().texts()),
                         log.coverage().orElseThrow().isConfirmed() ? "" : page.text("past.unconfirmed"));
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -27,6 +28,10 @@ final class Search implements Scan.Sink {
     static final int MAX_HITS = 10_000;
     /** The keys of one request for a typed path. */
     static final int FIRST_KEYS = 500;
+    /** The most requests for the siblings of a directory that fills the first page. */
+    static final int MAX_SKIPS = 16;
+    /** Skipping ends once its ranges total this many keys, because etcd walks a whole range regardless of the limit. */
+    private static final long MAX_WALKED_KEYS = 500_000;
 
     /** The outcome of a search. Immutable. */
     sealed interface End {
@@ -54,6 +59,9 @@ final class Search implements Scan.Sink {
     private final NavigableMap<Key, Hit> found = new ConcurrentSkipListMap<>();
     private final AtomicLong scanned = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
+    private Bytes last = Bytes.EMPTY;
+    /** Whether the hits include every way to continue the prefix to the end of its segment. */
+    private volatile boolean hasAllSegments;
     /** The directory of the previous key; absent if the store reports its directories itself. */
     private Optional<Key> openDirectory = Optional.empty();
 
@@ -75,6 +83,27 @@ final class Search implements Scan.Sink {
         return found.values().stream()
                 .sorted(Comparator.comparing(hit -> hit.key().bytes().indexOf(query.separator(), typed) >= 0))
                 .toList();
+    }
+
+    /** The start that all keys with the prefix share, at most to the end of a segment. Absent if it is not known. */
+    Optional<Bytes> completion() {
+        if (!hasAllSegments) {
+            return Optional.empty();
+        }
+        return found.values().stream()
+                .map(hit -> hit.isDirectory() ? hit.key().prefix() : hit.key().bytes())
+                .reduce(Search::commonStart)
+                .filter(common -> common.startsWith(prefix.orElseThrow()));
+    }
+
+    /** Does not split a character. */
+    private static Bytes commonStart(Bytes first, Bytes second) {
+        int mismatch = Arrays.mismatch(first.toArray(), second.toArray());
+        Bytes common = mismatch < 0 ? first : first.slice(0, mismatch);
+        while (!common.isText() && first.isText()) {
+            common = common.slice(0, common.size() - 1);
+        }
+        return common;
     }
 
     long scannedKeys() {
@@ -104,6 +133,7 @@ final class Search implements Scan.Sink {
                     var _ = keys.list(parent, new V2Children());
                 }
                 matchLoaded(known, parent, _ -> true);
+                hasAllSegments = true;
                 return 0;
             });
         }
@@ -113,11 +143,20 @@ final class Search implements Scan.Sink {
                 () -> keys.scan(Scan.names(start, Bytes.EMPTY), this)
                         .unreadable()
                         .size());
+        hasAllSegments = end instanceof End.Done;
         if (end instanceof End.FirstPage) {
             // One large directory may fill the page, but the tree may know its siblings.
             matchLoaded(known, parent, child -> child.isDirectory() && found.size() < MAX_HITS);
+            progressed.run();
+            hasAllSegments = lastSubdirectory().isPresent() && new Siblings().readAll(keys);
         }
         return end;
+    }
+
+    /** The directory that completes the prefix and contains the last key read. */
+    private Optional<Key> lastSubdirectory() {
+        int end = last.indexOf(query.separator(), prefix.orElseThrow().size());
+        return end <= 0 ? Optional.empty() : Optional.of(Key.of(last.slice(0, end), query.separator()));
     }
 
     private void matchLoaded(KeyTree known, Key parent, Predicate<TreeEntry> isWanted) {
@@ -154,6 +193,7 @@ final class Search implements Scan.Sink {
             openDirectory = Optional.of(parent);
         }
         match(entry);
+        last = entry.key().bytes();
         scanned.incrementAndGet();
     }
 
@@ -235,6 +275,45 @@ final class Search implements Scan.Sink {
     private boolean hasHitsBelow(Key parent) {
         Key next = found.ceilingKey(Key.of(parent.prefix(), parent.separator()));
         return next != null && next.isAtOrBelow(parent);
+    }
+
+    /** Finds the completions after the first page, skipping the contents of each directory. */
+    private final class Siblings implements Scan.Sink {
+        private static final Bytes HIGHEST_BYTE = Bytes.of(new byte[] {-1});
+        private Bytes after = Bytes.EMPTY;
+        private long walkedKeys;
+
+        /** Returns false if a limit was reached first. */
+        boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
+            List<Key> paths = List.of(Key.of(prefix.orElseThrow(), query.separator()));
+            for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {
+                after = lastSubdirectory()
+                        .map(skipped -> skipped.prefix().concat(HIGHEST_BYTE))
+                        .filter(end -> end.compareTo(last) > 0)
+                        .orElse(last);
+                Scan rest = new Scan(paths, Scan.Mode.PREFIX_IN_SMALL_PAGES, false, after);
+                End end = read(keys, () -> keys.scan(rest, this).unreadable().size());
+                if (!(end instanceof End.FirstPage)) {
+                    return end instanceof End.Done;
+                }
+                progressed.run();
+            }
+            return false;
+        }
+
+        @Override
+        public void entry(KeyEntry entry) {
+            last = entry.key().bytes();
+            match(lastSubdirectory().<KeyNode>map(DirectoryNode::new).orElse(entry));
+        }
+
+        @Override
+        public void pageEnded(Scan.Page page) {
+            if (!page.isLast() && last.compareTo(after) > 0) {
+                walkedKeys += page.knownKeys();
+                throw new LimitException(new End.FirstPage());
+            }
+        }
     }
 
     /** The v2 API has no ranges, so a path is completed from its directory. */

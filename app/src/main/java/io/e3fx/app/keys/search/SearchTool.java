@@ -174,7 +174,7 @@ public final class SearchTool {
 
     private void pressed(KeyEvent press) {
         Optional<String> completion = press.getCode() == KeyCode.TAB && !press.isShiftDown() && !press.isControlDown()
-                ? completion()
+                ? model.completion().filter(text -> !text.equals(form.input().words()))
                 : Optional.empty();
         if (completion.isPresent()) {
             form.type(completion.get());
@@ -191,15 +191,6 @@ public final class SearchTool {
             openIfPending();
         }
         press.consume();
-    }
-
-    /** The typed path, extended to the end of the first result's segment. */
-    private Optional<String> completion() {
-        return list().getItems().stream()
-                .findFirst()
-                .filter(_ -> model.resultsProperty().get().isByPrefix())
-                .map(hit -> (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString())
-                .filter(text -> !text.equals(form.input().words()));
     }
 
     /** Opens the key that was typed, or else the first result. A path without results may be a hidden or deleted key. */

@@ -114,6 +114,11 @@ final class SearchViewModel implements AutoCloseable {
         return results.get().state();
     }
 
+    /** The typed path, extended as far as all its keys are known to agree. */
+    Optional<String> completion() {
+        return search.filter(_ -> !isOutdated).flatMap(Search::completion).map(Bytes::toString);
+    }
+
     /** Starts a search, cancelling the previous one. */
     void search(SearchInput input, Trigger trigger) {
         reset();

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.session.history.KeyChange;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import java.util.HashMap;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The keys that were added, changed or deleted since a revision. Not thread-safe. */
 public final class ChangeMarks {
@@ -15,6 +18,17 @@ public final class ChangeMarks {
     /** Numbers of keys. One that was added and deleted again is not counted. */
     public record Tally(int added, int changed, int deleted) {
         public static final Tally NONE = new Tally(0, 0, 0);
+
+        /** A sentence with the numbers that are not zero. */
+        public String describe(Texts texts) {
+            String parts = Stream.of(
+                            texts.get("travel.since.added", added),
+                            texts.get("travel.since.changed", changed),
+                            texts.get("travel.since.deleted", deleted))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(texts.get("travel.since.between")));
+            return parts.isEmpty() ? texts.get("travel.since.none") : texts.get("travel.since", parts);
+        }
 
         private Tally plus(Tally other, int sign) {
             return new Tally(

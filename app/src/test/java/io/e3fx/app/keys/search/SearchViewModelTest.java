@@ -135,6 +135,44 @@ class SearchViewModelTest {
     }
 
     @Test
+    void findsSiblingsOfDirectoryThatFillsTheFirstPage() {
+        keys.putMany(Search.FIRST_KEYS + 50, number -> "/tenants/t430/" + number, "");
+        keys.putMany(9 * 20, number -> "/tenants/t43" + (1 + number % 9) + "/" + number, "");
+        AtomicInteger reads = countReads();
+        AtomicInteger pages = new AtomicInteger();
+        Hold skip = keys.traffic().holdNextResponse(request -> request.isRead() && pages.incrementAndGet() == 2);
+        assertThat(type("/tenants/t4")).startsWith("/tenants/t430").hasSize(Search.FIRST_KEYS + 1);
+        assertThat(model.completion()).isEmpty();
+        skip.release();
+        deliverHits();
+        assertThat(found().subList(0, 10)).allMatch(name -> name.matches("/tenants/t43[0-9]"));
+        assertThat(reads).hasValue(11);
+        assertThat(model.completion()).contains("/tenants/t43");
+        type("/ten");
+        assertThat(model.completion()).contains("/tenants/");
+    }
+
+    @Test
+    void doesNotCompleteWhenSiblingsRemainUnread() {
+        keys.putMany(Search.FIRST_KEYS, number -> "/aa/" + number, "");
+        keys.putMany(20 * Search.MAX_SKIPS, number -> "/aa" + number / 20 + "/" + number, "");
+        keys.put("/ab", "");
+        AtomicInteger reads = countReads();
+        assertThat(type("/a")).doesNotContain("/ab");
+        assertThat(reads).hasValue(1 + Search.MAX_SKIPS);
+        assertThat(model.completion()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void completesWholeCharacters(ApiVersion api) {
+        use(api);
+        keys.putAll(Map.of("/café", "", "/cafè", ""));
+        type("/c");
+        assertThat(model.completion()).contains("/caf");
+    }
+
+    @Test
     void pathCostsOneRequestAfterTypingPauses() {
         keys.putMany(2 * Search.FIRST_KEYS, number -> "/many/" + number, "");
         AtomicInteger reads = countReads();

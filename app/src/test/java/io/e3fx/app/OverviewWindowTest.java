@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OverviewWindowTest extends KitWindow {
 
@@ -84,6 +86,42 @@ class OverviewWindowTest extends KitWindow {
         driver.open("overview");
         raiseAlarm();
         assertThat(usable()).containsExactly("SNAPSHOT");
+    }
+
+    @Test
+    void newAlarmWithdrawsTheDisarmedResult() {
+        connect();
+        driver.open("overview");
+        raiseAlarm();
+        driver.click("#maintenance-RECLAIM");
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect(
+                "the dated result",
+                () -> driver.showsPartly("NOSPACE was disarmed") && driver.count("#maintenance-finished") == 1);
+
+        raiseAlarm();
+
+        driver.expect("no result", () -> !driver.showsPartly("NOSPACE was disarmed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overview, #maintenance-RECLAIM, 3", "access, #accounts-ADD_USER, 1", "storage, #storage-scan, 1"})
+    void outageDisablesAction(String page, String button, int size) {
+        cluster = kit.cluster(size);
+        connect();
+        driver.open(page);
+        driver.expect("enabled", () -> driver.isUsable(button));
+        List<TestMember> majority =
+                Stream.of("m1", "m2").limit(size).map(cluster::member).toList();
+
+        majority.forEach(TestMember::kill);
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("disabled", () -> driver.count(button) == 1 && !driver.isUsable(button));
+
+        majority.forEach(TestMember::start);
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("enabled again", () -> driver.isUsable(button));
     }
 
     private void raiseAlarm() {

@@ -45,6 +45,11 @@ public record ConnectionStatus(
         return state != State.CONNECTING && state != State.STALE;
     }
 
+    /** Whether the connection is lost. A watch that is only denied does not count, as other requests may succeed. */
+    public boolean isOutage() {
+        return state == State.STALE && !needsLogin();
+    }
+
     /** The revision rollback that ended the connection, if any. */
     public Optional<Rollback> rollback() {
         return failure.map(reason -> reason instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);

@@ -203,7 +203,7 @@ public final class Safeguard {
         return Nodes.row(
                 "safeguards",
                 Nodes.shownWhen(
-                        chip("kubernetes-guard", Icon.BOOK, "readOnly.title", "readOnly.KUBERNETES", lift),
+                        chip("kubernetes-guard", Icon.BOOK, "readOnly.guarded.title", "readOnly.KUBERNETES", lift),
                         isReadOnly.not().and(guard.isEqualTo(KubernetesGuard.State.GUARDING))),
                 Nodes.shownWhen(
                         chip(

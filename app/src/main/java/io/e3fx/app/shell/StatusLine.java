@@ -66,7 +66,7 @@ final class StatusLine {
             showNotices();
         }
         slot.setCenter(banners);
-        workspace.ifPresentOrElse(this::showCluster, () -> state(Icon.HOME, "status.none"));
+        workspace.ifPresentOrElse(this::showCluster, () -> state(Icon.HOME, "welcome.tab"));
     }
 
     /** Sets or clears a cluster's notice, which appears in the banner slot of whichever tab is selected. */
@@ -107,7 +107,7 @@ final class StatusLine {
                 case CATCHING_UP -> state(Icon.STARTING, "status.catchingUp");
                 case LIVE -> showLive(cluster);
                 case OUTDATED -> state(Icon.STALE, "status.outdated");
-                case STALE -> state(Icon.STALE, "status.stale", age(status));
+                case STALE -> outage("status.stale", age(status));
             }
         }
         endpoint.setText(status.endpoint()
@@ -125,10 +125,15 @@ final class StatusLine {
         if (cluster.source().isPast()) {
             state(Icon.HISTORY, "status.past");
         } else if (cluster.health().criticalProblem().isPresent()) {
-            state(Icon.STALE, "status.liveWithProblem");
+            outage("status.liveWithProblem");
         } else {
             state(Icon.LIVE, "status.live");
         }
+    }
+
+    private void outage(String text, Object... arguments) {
+        state(Icon.STALE, text, arguments);
+        Nodes.style(light, "outage", true);
     }
 
     private String age(ConnectionStatus status) {
@@ -143,6 +148,7 @@ final class StatusLine {
         Nodes.style(light, "live", shown == Icon.LIVE);
         Nodes.style(light, "stale", shown == Icon.STALE);
         Nodes.style(light, "connecting", shown == Icon.STARTING);
+        Nodes.style(light, "outage", false);
         word.setText(context.texts().get(text, arguments));
     }
 

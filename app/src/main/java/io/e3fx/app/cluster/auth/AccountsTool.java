@@ -62,7 +62,10 @@ public final class AccountsTool implements Tool {
                     poll.refresh(() -> view.orElseThrow().run(action));
                 }))
                 .toList();
-        commands.offer(() -> page.safeguard().readOnlyProperty().get() ? List.of() : creations);
+        commands.offer(() -> page.safeguard().readOnlyProperty().get()
+                        || page.cluster().statusProperty().get().isOutage()
+                ? List.of()
+                : creations);
     }
 
     /** Prompts for a user name and password without opening the Access page. */

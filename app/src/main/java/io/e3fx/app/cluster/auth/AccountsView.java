@@ -5,6 +5,7 @@ import atlantafx.base.theme.Tweaks;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.cluster.auth.AccountSelection.DisabledReason;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
+import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -102,6 +103,7 @@ final class AccountsView extends BorderPane {
                 this::showActions,
                 permissions.selectedProperty(),
                 poll.failureProperty(),
+                page.cluster().statusProperty().map(ConnectionStatus::isOutage),
                 page.safeguard().readOnlyProperty());
     }
 
@@ -224,9 +226,10 @@ final class AccountsView extends BorderPane {
 
     private void showActions() {
         AccountSelection now = selection();
+        boolean isOutage = page.cluster().statusProperty().get().isOutage();
         boolean isLive = !page.session().isSnapshot();
         buttons.forEach((action, button) -> {
-            button.setDisable(now.disabledReason(action).isPresent());
+            button.setDisable(isOutage || now.disabledReason(action).isPresent());
             Nodes.show(button, isLive && applies(action));
         });
         String enabled = currentUser.map(user -> ui.text("on.as", user)).orElse(ui.text("on"));

@@ -24,6 +24,16 @@ sealed interface Finding {
         return Severity.WARNING;
     }
 
+    /** Whether this finding reports a member that is not running. */
+    default boolean isDown() {
+        return this instanceof Down
+                || (this instanceof Impaired impaired
+                        && switch (impaired.cause()) {
+                            case KILLED, STOPPED, FAILED, CLUSTER_STOPPED -> true;
+                            case PAUSED, ISOLATED, PARTITIONED, DELAYED, STARTING, STOPPING -> false;
+                        });
+    }
+
     /** None of the responding members reports a leader. */
     record NoQuorum(int responding, int voters) implements Finding {
         @Override
@@ -80,7 +90,7 @@ sealed interface Finding {
     }
 
     /** These members were added and have never started. */
-    record Unstarted(List<String> members) implements Finding {}
+    record Unstarted(List<String> members, boolean areLearners) implements Finding {}
 
     /** These members respond, but are cut off from the leader. */
     record Isolated(List<String> members) implements Finding {}

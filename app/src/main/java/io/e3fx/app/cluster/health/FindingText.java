@@ -43,7 +43,8 @@ record FindingText(String cause, Finding finding, String title, String remedy) {
             case Finding.Unresponsive(var members) -> words.of("unresponsive", list(members));
             case Finding.AdvertisedUrlsUnreachable(var members, var entered, var advertised) ->
                 words.of("enteredOnly", list(members), list(entered), list(advertised));
-            case Finding.Unstarted(var members) -> words.of("unstarted", list(members));
+            case Finding.Unstarted(var members, boolean areLearners) ->
+                words.of(areLearners ? "unstartedLearner" : "unstarted", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));
             case Finding.Lagging(String member, long entries) -> words.of("lagging", member, entries);
             case Finding.FrequentElections(int count) ->

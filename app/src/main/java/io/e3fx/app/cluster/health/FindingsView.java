@@ -39,7 +39,7 @@ final class FindingsView extends VBox {
         Row row = rows.computeIfAbsent(finding.cause(), _ -> new Row(new Banner(), buttons.apply(finding)));
         Banner.Tone tone = switch (finding.severity()) {
             case CRITICAL -> Banner.Tone.DANGER;
-            case WARNING -> Banner.Tone.WARNING;
+            case WARNING -> finding.finding().isDown() ? Banner.Tone.DANGER : Banner.Tone.WARNING;
             case UNCHECKED, INFO -> Banner.Tone.INFO;
         };
         row.banner()

@@ -63,15 +63,12 @@ public final class HealthViewModel {
         if (finding instanceof Finding.AlarmActive alarm) {
             return Optional.of(alarm.kind().name());
         }
-        if (finding instanceof Finding.Impaired(String _, KnownCause cause)) {
-            return switch (cause) {
-                case KILLED, STOPPED, FAILED, CLUSTER_STOPPED -> Optional.of(texts.get("badge.down"));
-                case PAUSED -> Optional.of(texts.get("badge.unresponsive"));
-                case ISOLATED, PARTITIONED, DELAYED, STARTING, STOPPING -> Optional.empty();
-            };
+        if (finding.isDown()) {
+            return Optional.of(texts.get("badge.down"));
         }
-        if (finding instanceof Finding.Down || finding instanceof Finding.Unresponsive) {
-            return Optional.of(texts.get(finding instanceof Finding.Down ? "badge.down" : "badge.unresponsive"));
+        if (finding instanceof Finding.Unresponsive
+                || (finding instanceof Finding.Impaired impaired && impaired.cause() == KnownCause.PAUSED)) {
+            return Optional.of(texts.get("badge.unresponsive"));
         }
         return finding instanceof Finding.NoQuorum ? Optional.of(texts.get("badge.noQuorum")) : Optional.empty();
     }

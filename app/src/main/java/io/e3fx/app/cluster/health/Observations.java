@@ -128,10 +128,16 @@ record Observations(
                         about(
                                 unexplained(member -> member.observedState() == ObservedState.ISOLATED),
                                 Finding.Isolated::new),
-                        about(
-                                unexplained(member -> member.observedState() == ObservedState.UNSTARTED),
-                                Finding.Unstarted::new))
+                        unstarted(false),
+                        unstarted(true))
                 .flatMap(Function.identity());
+    }
+
+    private Stream<Finding> unstarted(boolean areLearners) {
+        return about(
+                unexplained(member ->
+                        member.observedState() == ObservedState.UNSTARTED && member.isLearner() == areLearners),
+                members -> new Finding.Unstarted(members, areLearners));
     }
 
     private static boolean isUnresponsive(ObservedMember member) {

@@ -18,6 +18,7 @@ import io.e3fx.icons.Icon;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,6 +31,8 @@ public final class MaintenanceTool {
     /** Compacts, defragments and disarms NOSPACE. */
     public static final AppCommand RECLAIM =
             new AppCommand("reclaimSpace", Icon.REFRESH, "Shortcut+Shift+R", AppCommand.Place.CLUSTER);
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private final Page page;
     private final Controls ui;
@@ -57,6 +60,14 @@ public final class MaintenanceTool {
         view = new MaintenanceView(model, this::confirm, ui);
         var isReadOnly = page.safeguard().readOnlyProperty();
         page.scope().add(model::cancel);
+        page.scope().onChange(model::checkAlarms, members.clusterProperty());
+        page.scope()
+                .watch(
+                        model.outcomeProperty(),
+                        outcome -> view.showFinishTime(
+                                outcome.isEmpty()
+                                        ? ""
+                                        : TIME.format(context.clock().instant().atZone(ZoneId.systemDefault()))));
         page.scope()
                 .onChange(
                         () -> view.update(isReadOnly.get()),

@@ -29,6 +29,7 @@ public final class MaintenanceView extends VBox {
     private final ProgressBar bar = new ProgressBar();
     private final Label restriction;
     private final Label state;
+    private final Label finished;
     private final Button cancel;
     private final Node footer;
 
@@ -49,9 +50,12 @@ public final class MaintenanceView extends VBox {
         getChildren()
                 .addAll(Nodes.row("member-title", ui.named("title", new Label(), "section-title"), restriction), grid);
         state = ui.label("state");
+        finished = ui.label("finished", "remark");
+        finished.setMinWidth(USE_PREF_SIZE);
         cancel = ui.button("end", Icon.STOP, model::cancel);
         bar.accessibleTextProperty().bind(state.textProperty());
-        footer = Nodes.shownWhen(Nodes.row("pane-footer", cancel, bar, Nodes.grow(state)), state.visibleProperty());
+        footer = Nodes.shownWhen(
+                Nodes.row("pane-footer", cancel, bar, finished, Nodes.grow(state)), state.visibleProperty());
     }
 
     /** The progress or the last result, to be placed where it cannot scroll out of view. */
@@ -77,6 +81,10 @@ public final class MaintenanceView extends VBox {
             bar.setProgress(now.share());
             cancel.setDisable(now.isCancelling());
         });
+    }
+
+    void showFinishTime(String time) {
+        finished.setText(time);
     }
 
     private String describe(Progress now) {

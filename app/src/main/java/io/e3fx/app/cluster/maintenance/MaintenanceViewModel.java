@@ -13,6 +13,7 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.text.Sizes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,6 +74,8 @@ final class MaintenanceViewModel {
     private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
 
     private volatile boolean isCancelled;
+    private List<Alarm> knownAlarms = List.of();
+    private boolean reportsDisarming;
 
     MaintenanceViewModel(
             ClusterMaintenance maintenance,
@@ -103,7 +106,8 @@ final class MaintenanceViewModel {
             return false;
         }
         return switch (action) {
-            case RECLAIM -> newestIndex() > 0 && !members().isDenied();
+            case RECLAIM ->
+                newestIndex() > 0 && !members().isDenied() && !members().ready().isEmpty();
             case COMPACT, DEFRAGMENT ->
                 members().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
@@ -112,6 +116,15 @@ final class MaintenanceViewModel {
                 members().hasStatus() && !members().leaderCandidates().isEmpty();
             case DISARM -> !members().alarms().isEmpty();
         };
+    }
+
+    /** Withdraws the report that alarms were disarmed if an alarm has been raised since the last call. */
+    void checkAlarms() {
+        List<Alarm> alarms = members().alarms();
+        if (reportsDisarming && !knownAlarms.containsAll(alarms)) {
+            outcome.set("");
+        }
+        knownAlarms = alarms;
     }
 
     MaintenanceMembers members() {
@@ -220,6 +233,7 @@ final class MaintenanceViewModel {
      */
     private void start(Action action, Operation work, Supplier<String> done) {
         isCancelled = false;
+        reportsDisarming = false;
         outcome.set("");
         progress.set(Optional.of(new Progress(action, "", 0, false)));
         FxBatch<Progress> steps = FxBatch.throttled(background.mailbox(), updates -> {
@@ -230,7 +244,10 @@ final class MaintenanceViewModel {
         List<ObservedMember> skipped = action.hasSteps() ? members().skipped() : List.of();
         var _ = background.request(
                 () -> work.run(new Steps(action, steps)),
-                result -> finish(describe(action, result, done, skipped)),
+                result -> {
+                    reportsDisarming = action == Action.DISARM || result instanceof Outcome.Disarmed;
+                    finish(describe(action, result, done, skipped));
+                },
                 failure -> finish(
                         failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                                 ? texts.get("maintenance.none")

@@ -79,6 +79,8 @@ public final class StorageTool implements Tool {
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
         });
+        var status = page.cluster().statusProperty();
+        page.scope().onChange(() -> view.showOutage(status.get().isOutage()), status, model.stateProperty());
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), view::refresh);
         page.scope().watch(Nodes.onScreen(view), isShown -> {
             ticker.setPlaying(isShown);

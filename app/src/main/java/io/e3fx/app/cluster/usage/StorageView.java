@@ -75,6 +75,11 @@ final class StorageView extends BorderPane {
         model.stateProperty().subscribe(state -> show(state));
     }
 
+    /** Disables Scan during an outage; a running scan can still be cancelled. */
+    void showOutage(boolean isOutage) {
+        scan.setDisable(isOutage && !(model.stateProperty().get() instanceof State.Scanning));
+    }
+
     private void show(State state) {
         boolean isScanning = state instanceof State.Scanning;
         scan.setText(texts.get(isScanning ? "cancel" : "scan"));

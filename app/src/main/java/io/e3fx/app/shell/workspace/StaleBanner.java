@@ -93,7 +93,7 @@ final class StaleBanner {
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         if (members.isStopped()) {
-            warn("stale.stopped", isOther ? message : "", start);
+            banner.display(Banner.Tone.DANGER, context.texts().get("stale.stopped"), isOther ? message : "", start);
         } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
             warn("stale.login", message, signIn);
         } else if (now.needsLogin()) {

@@ -118,6 +118,100 @@ class FindWindowTest extends KitWindow {
         driver.expect("the mark", () -> driver.isUsable("#search-results .list-cell:filled .change-mark"));
     }
 
+    @Test
+    void selectedKeyStaysAKeyWhenItsDirectoryAppears() {
+        selectResults("one", 1);
+        put("/app/one/below", "kept");
+        driver.expect("the value", () -> driver.value().equals("port=1"));
+        driver.press(KeyCode.DELETE);
+        confirm();
+        assertThat(get("/app/one") + get("/app/one/below")).isEqualTo("kept");
+    }
+
+    @Test
+    void showsKeyOfPartialScan() {
+        selectInPartialScan(2);
+        driver.expect("the value", () -> driver.value().equals("own"));
+    }
+
+    @Test
+    void deletesOnlyTheKeysOfPartialScan() {
+        selectInPartialScan(3);
+        driver.press(KeyCode.DELETE);
+        confirm();
+        assertThat(get("/p/b") + get("/p/b/below")).isEqualTo("kept");
+    }
+
+    @Test
+    void movesOnlyTheKeysOfPartialScan() {
+        selectInPartialScan(3);
+        driver.choose(AppCommand.MOVE_TO);
+        driver.enter("#transfer-place", "/to");
+        confirm();
+        confirm();
+        assertThat(get("/to/b")).isEqualTo("own");
+        assertThat(get("/p/b") + get("/p/b/below")).isEqualTo("kept");
+    }
+
+    @Test
+    void directoryPaneDeletesOnlyItsDirectory() {
+        put("/app/web", "kept");
+        selectResults("web", 2);
+        driver.click(".pane-header > .danger");
+        confirm();
+        assertThat(get("/app/web") + get("/web/port")).isEqualTo("kept");
+    }
+
+    @Test
+    void repeatedDeleteAsksOnce() {
+        selectResults("/app/", 2);
+        Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        driver.press(KeyCode.DELETE);
+        driver.press(KeyCode.DELETE);
+        response.release();
+        driver.expect("one dialog", () -> driver.count("#delete-sentence") == 1);
+    }
+
+    @Test
+    void deleteWarnsOfUnreadKeys() {
+        selectResults("/app/", 2);
+        for (int i = 0; i < 100; i++) {
+            cluster.traffic().refuseNext(SentRequest::isRead);
+        }
+        driver.press(KeyCode.DELETE);
+        driver.expect("the warning", () -> driver.showsToast("2 selected items could not be read"));
+    }
+
+    /** The first page ends between the second result and the key below it. */
+    private void selectInPartialScan(int count) {
+        put("/p/a", "");
+        put("/p/b", "own");
+        put("/p/b/below", "kept");
+        for (int i = 0; i < 500; i++) {
+            put("/p/b-" + i, "");
+        }
+        selectResults("/p/", count);
+    }
+
+    private void selectResults(String words, int count) {
+        driver.advance(Duration.ofSeconds(5));
+        driver.choose(SearchTool.OPEN);
+        type(words);
+        driver.press(KeyCode.DOWN);
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#search-results")
+                        .queryListView()
+                        .getSelectionModel()
+                        .selectRange(0, count));
+        driver.advance(Duration.ofSeconds(1));
+    }
+
+    private void confirm() {
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(1));
+    }
+
     private void type(String text) {
         driver.type(text);
         driver.advance(Duration.ofMillis(400));

@@ -14,10 +14,12 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.plan.FileImportPlanner;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -40,13 +42,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javafx.stage.FileChooser;
 
 /** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
 public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
+
+    private record Reads(List<KeyNode> nodes, List<EtcdException> failures) {}
 
     private final Page page;
     private final ShownCluster cluster;
@@ -58,6 +64,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final DraggedFiles draggedFiles;
     private final ChangeTexts texts;
     private final Planner planner;
+    private final Latest deleteReads;
 
     public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
@@ -67,6 +74,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.context = page.context();
         this.host = page.host();
         planner = new Planner(access, LIMITS, context.clock());
+        deleteReads = new Latest(context.background());
         undo = new UndoCommands(page, changes);
         draggedFiles = new DraggedFiles(
                 access,
@@ -106,30 +114,35 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks whether to delete the selected keys. */
     public void deleteSelected() {
         List<Key> paths = selected();
-        if (paths.size() == 1) {
-            cluster.editor()
-                    .stateProperty()
-                    .get()
-                    .shown()
-                    .filter(node -> node.key().equals(paths.getFirst()))
-                    .ifPresent(node -> delete(List.of(node)));
+        Set<Key> exact = paths.stream().filter(this::isExactKey).collect(Collectors.toSet());
+        Optional<KeyNode> shown = cluster.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> paths.equals(List.of(node.key())))
+                .filter(node -> node instanceof KeyEntry || exact.isEmpty());
+        if (shown.isPresent()) {
+            delete(List.of(shown.get()));
         } else {
-            deleteAll(paths);
+            deleteReads.run(() -> read(paths, exact), this::deleteReadable);
         }
     }
 
-    /** Reads the current state of the given paths and asks whether to delete them. */
-    public void deleteAll(List<Key> paths) {
-        List<Key> wanted = withoutRoot(paths);
-        var _ = context.background().runInterruptibly(() -> readable(wanted), nodes -> {
-            if (!nodes.isEmpty()) {
-                delete(nodes);
-            }
-        });
+    private void deleteReadable(Reads reads) {
+        if (!reads.failures().isEmpty()) {
+            host.warn(page.text(
+                    "delete.skipped",
+                    reads.failures().size(),
+                    context.failureMessages().apply(reads.failures().getFirst())));
+        }
+        if (!reads.nodes().isEmpty()) {
+            delete(reads.nodes());
+        }
     }
 
     /** Asks whether to delete the given nodes, which have already been read. */
     public void delete(List<KeyNode> nodes) {
+        deleteReads.cancel();
         if (!page.safeguard().mayWrite()) {
             return;
         }
@@ -160,16 +173,26 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .show();
     }
 
-    private List<KeyNode> readable(List<Key> paths) throws InterruptedException {
+    private Reads read(List<Key> paths, Set<Key> exact) throws InterruptedException {
         List<KeyNode> nodes = new ArrayList<>();
+        List<EtcdException> failures = new ArrayList<>();
         for (Key path : paths) {
             try {
-                access.findInTree(path).ifPresent(nodes::add);
-            } catch (EtcdException _) {
-                // A key that cannot be read is not offered for deletion.
+                (exact.contains(path) ? access.get(path) : access.findInTree(path)).ifPresent(nodes::add);
+            } catch (EtcdException failure) {
+                failures.add(failure);
             }
         }
-        return nodes;
+        return new Reads(nodes, failures);
+    }
+
+    /** Whether a selected path means one v3 key, even if there are keys below it. */
+    private boolean isExactKey(Key path) {
+        return access.revisions().isPresent() && cluster.keys().isFoundKey(path);
+    }
+
+    private Key source(Key path) {
+        return isExactKey(path) ? path.own() : path;
     }
 
     @Override
@@ -202,6 +225,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void close() {
+        deleteReads.cancel();
         draggedFiles.close();
     }
 
@@ -285,8 +309,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private void rename() {
         selected().stream()
                 .findFirst()
-                .ifPresent(path ->
-                        showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
+                .ifPresent(path -> showTransferDialog(
+                        new TransferDialog.Request(Activity.MOVE, List.of(source(path)), path, false)));
     }
 
     private void duplicate() {
@@ -294,7 +318,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .findFirst()
                 .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
                         Activity.COPY,
-                        List.of(path),
+                        List.of(source(path)),
                         Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
                         false)));
     }
@@ -305,7 +329,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             Key place = sources.size() == 1
                     ? sources.getFirst()
                     : sources.getFirst().parent();
-            showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
+            showTransferDialog(new TransferDialog.Request(
+                    activity, sources.stream().map(this::source).toList(), place, false));
         }
     }
 

@@ -39,6 +39,11 @@ public record Hit(
         return new Hit(key.own(), isDirectory, excerpt, expiration, lease, modRevision);
     }
 
+    /** Distinguishes a key from the directory of its name, and stays the same when that directory appears. */
+    Key id() {
+        return isDirectory ? key : key.own();
+    }
+
     TreeEntry entry() {
         return new TreeEntry(key, isDirectory, "", !isDirectory, expiration, lease, modRevision, 0);
     }

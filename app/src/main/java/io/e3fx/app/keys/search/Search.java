@@ -18,6 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -32,6 +34,9 @@ final class Search implements Scan.Sink {
     static final int MAX_SKIPS = 16;
     /** Skipping ends once its ranges total this many keys, because etcd walks a whole range regardless of the limit. */
     private static final long MAX_WALKED_KEYS = 500_000;
+
+    /** The most directories that are remembered for a key of the same name that arrives later. */
+    private static final int MAX_DIRECTORIES = 50_000;
 
     /** The outcome of a search. Immutable. */
     sealed interface End {
@@ -57,13 +62,14 @@ final class Search implements Scan.Sink {
     private final Optional<Bytes> prefix;
     private final Runnable progressed;
     private final NavigableMap<Key, Hit> found = new ConcurrentSkipListMap<>();
+    private final Set<Key> directories = ConcurrentHashMap.newKeySet();
     private final AtomicLong scanned = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
     private Bytes last = Bytes.EMPTY;
     /** Whether the hits include every way to continue the prefix to the end of its segment. */
     private volatile boolean hasAllSegments;
     /** The directory of the previous key; absent if the store reports its directories itself. */
-    private Optional<Key> openDirectory = Optional.empty();
+    private volatile Optional<Key> openDirectory = Optional.empty();
 
     /**
      * Creates a search below a directory.
@@ -78,7 +84,7 @@ final class Search implements Scan.Sink {
     }
 
     /** The hits in key order, but the completions of a path before the keys below them. */
-    List<Hit> hits() {
+    synchronized List<Hit> hits() {
         int typed = prefix.map(Bytes::size).orElse(Integer.MAX_VALUE);
         return found.values().stream()
                 .sorted(Comparator.comparing(hit -> hit.key().bytes().indexOf(query.separator(), typed) >= 0))
@@ -216,23 +222,46 @@ final class Search implements Scan.Sink {
     }
 
     private void match(KeyNode node) {
+        if (node instanceof DirectoryNode) {
+            noteDirectory(node.key());
+        }
         Optional<Hit> match = prefix.isPresent()
                 ? prefix.filter(node.key().bytes()::startsWith).map(_ -> Hit.of(node, ""))
                 : query.hit(node);
         match.ifPresent(this::add);
     }
 
-    private void add(Hit hit) {
+    private synchronized void add(Hit hit) {
         if (found.size() >= MAX_HITS) {
             throw new LimitException(new End.Full());
         }
 
-        Hit other = found.put(hit.key(), hit);
-        if (other != null && other.isDirectory() != hit.isDirectory()) {
-            // As in the tree, so that an action on the key does not reach the keys below it.
-            found.put(hit.key(), hit.isDirectory() ? hit : other);
-            found.put(hit.key().own(), (hit.isDirectory() ? other : hit).own());
+        if (hit.isDirectory()) {
+            noteDirectory(hit.key());
         }
+        Hit listed = !hit.isDirectory() && isDirectory(hit.key()) ? hit.own() : hit;
+        found.put(listed.key(), listed);
+    }
+
+    /** Lists a v3 key of this name as the directory's own key, as the tree does. Any thread may call it. */
+    synchronized void noteDirectory(Key path) {
+        if (openDirectory.isEmpty()) {
+            return;
+        }
+        if (directories.size() < MAX_DIRECTORIES) {
+            directories.add(path);
+        }
+        Hit hit = found.get(path);
+        if (hit != null && !hit.isDirectory()) {
+            found.remove(path);
+            found.put(path.own(), hit.own());
+        }
+    }
+
+    private boolean isDirectory(Key path) {
+        Hit hit = found.get(path);
+        return openDirectory.isPresent()
+                && (directories.contains(path) || found.containsKey(path.own()) || (hit != null && hit.isDirectory()));
     }
 
     /**
@@ -248,9 +277,13 @@ final class Search implements Scan.Sink {
                     .takeWhile(hit -> hit.bytes().startsWith(key.bytes()))
                     .filter(hit -> hit.isAtOrBelow(key))
                     .forEach(found::remove);
+            directories.remove(key);
             return true;
         }
-        Key listed = event.node() instanceof KeyEntry && found.containsKey(key.own()) ? key.own() : key;
+        if (!event.isDelete() || key.isOwn()) {
+            key.ancestors().forEach(this::noteDirectory);
+        }
+        Key listed = event.node() instanceof KeyEntry && isDirectory(key) ? key.own() : key;
         if (event.isDelete()) {
             found.remove(listed);
             // A v3 directory disappears with its last key, and may have no event.

@@ -14,6 +14,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,7 @@ public final class SearchTool {
             search(Trigger.TYPING);
         }));
         page.scope().add(model::close);
+        page.scope().onChange(this::noteShownDirectory, cluster.editor().stateProperty(), keys.selectionProperty());
         page.scope().watch(cluster.editor().stateProperty(), state -> {
             isFocusPending &= state.shown().isPresent();
             if (isFocusPending) {
@@ -227,6 +229,17 @@ public final class SearchTool {
         }
         commands.run(AppCommand.OPEN_IN_TAB);
         isFocusPending = page.cluster().editor().stateProperty().get().shown().isEmpty();
+    }
+
+    /** A partial or outdated search may list a key without knowing of the keys below it. */
+    private void noteShownDirectory() {
+        page.cluster()
+                .editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> node instanceof DirectoryNode && keys.isFoundKey(node.key()))
+                .ifPresent(node -> page.context().background().mailbox().post(() -> model.noteDirectory(node.key())));
     }
 
     private void focusIfPending() {

@@ -139,11 +139,12 @@ final class SearchView extends BorderPane {
             return;
         }
         Set<Key> before = new HashSet<>(selectedKeys());
+        Set<Key> ids = selection.getSelectedItems().stream().map(Hit::id).collect(Collectors.toSet());
         Optional<Key> shown = page.cluster().keys().selectedProperty().get();
         selection.clearSelection();
         list.getItems().setAll(hits);
         int[] kept = IntStream.range(0, hits.size())
-                .filter(index -> before.contains(hits.get(index).key()))
+                .filter(index -> ids.contains(hits.get(index).id()))
                 .toArray();
         if (kept.length > 0) {
             selection.selectIndices(kept[0], kept);
@@ -151,7 +152,7 @@ final class SearchView extends BorderPane {
                     .filter(index -> shown.equals(Optional.of(hits.get(index).key())))
                     .forEach(selection::select);
         }
-        if (kept.length < before.size() || before.isEmpty()) {
+        if (!before.equals(new HashSet<>(selectedKeys())) || before.isEmpty()) {
             publishSelection();
         }
     }

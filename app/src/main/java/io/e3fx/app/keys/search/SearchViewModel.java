@@ -184,6 +184,12 @@ final class SearchViewModel implements AutoCloseable {
         repeat.run();
     }
 
+    /** Reports a directory that the search may not have seen. */
+    void noteDirectory(Key path) {
+        search.ifPresent(current -> current.noteDirectory(path));
+        update();
+    }
+
     void forgetNames() {
         names = Optional.empty();
     }

@@ -155,6 +155,12 @@ public final class KeyTreeViewModel {
         return tree.get().present(selectionModel.selectionProperty().get().keys());
     }
 
+    /** Whether this is a selected search result that was read as a key. A bookmark has not been read. */
+    public boolean isFoundKey(Key path) {
+        TreeEntry found = selectionModel.found().get(path);
+        return found != null && !found.isDirectory() && found.modRevision() > 0;
+    }
+
     /** The values and TTLs of the visible rows. */
     public RowPreviews previews() {
         return previews;

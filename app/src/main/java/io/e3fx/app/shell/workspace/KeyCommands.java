@@ -93,7 +93,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public void delete(Key directory) {
-        operations.deleteSelected();
+        cluster.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> node.key().equals(directory))
+                .ifPresent(this::delete);
     }
 
     @Override

@@ -243,6 +243,37 @@ class SearchViewModelTest {
     }
 
     @Test
+    void marksOwnKeyWhoseDirectoryDoesNotMatch() {
+        keys.put("/app/a", "");
+        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        keys.put("/app", "");
+        Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
+        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
+        deliverHits();
+        assertThat(model.resultsProperty().get().hits())
+                .extracting(Hit::key)
+                .containsExactly(Key.of("/app").own());
+
+        // The cache reports the changed key first.
+        watch(keys.put("/app/a", "new"));
+        model.repeat();
+        deliverHits();
+        assertThat(model.resultsProperty().get().hits())
+                .extracting(Hit::key)
+                .containsExactly(Key.of("/app").own(), Key.of("/app/a"));
+    }
+
+    @Test
+    void marksOwnKeyWhenAKeyAppearsBelowIt() {
+        keys.put("/app", "");
+        type("app");
+        watch(keys.put("/app/x", ""));
+        assertThat(model.resultsProperty().get().hits())
+                .extracting(Hit::key)
+                .containsExactly(Key.of("/app").own());
+    }
+
+    @Test
     void ignoresChangesInThePast() {
         keys.put("/old", "");
         source = new KeySource.Past(keys.etcdIndex(), keys);

@@ -156,9 +156,46 @@ class HistoryWindowTest extends KitWindow {
         run(AppCommand.BROWSE_REVISION);
         openRevision("2");
         driver.advance(Duration.ofSeconds(1));
-        driver.expect("no marks", () -> driver.showsPartly("are not marked. Only revisions 13 to 252"));
+        driver.expect("no marks", () -> driver.showsPartly("are not marked. Only revisions 14 to 252"));
         driver.click("#revision-further");
         driver.expect("the marks", () -> rows().contains("bulk +31,125"));
+    }
+
+    @Test
+    void readsTheHistoryOfAMassDeleteOnlyOnRequest() {
+        IntStream.range(0, 250).forEach(i -> fill("/bulk/", 125 * i, 125, ""));
+        cluster.deletePrefix("/bulk/");
+        connect();
+        cluster.traffic().takeRequests();
+        run(AppCommand.BROWSE_REVISION);
+        driver.expect("the hint", () -> isAt(252) && driver.showsPartly("Drag the slider"));
+        driver.click("#revision");
+        driver.press(KeyCode.ESCAPE);
+
+        put("/a", "1");
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("251");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("no marks", () -> driver.shows("Changes since this revision are not marked."));
+        assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
+                .noneMatch(WatchRequest.class::isInstance);
+
+        driver.click("#revision-further");
+        driver.expect("the marks", () -> rows().contains("bulk \u221231,250"));
+    }
+
+    @Test
+    void doesNotMarkAKeyWhenTheDirectoryOfItsNameIsDeleted() {
+        put("/a", "own");
+        put("/a/b", "below");
+        connect();
+        driver.reveal("/a/b");
+        run(AppCommand.BROWSE_REVISION);
+        driver.expect("the bar", () -> isAt(3));
+
+        cluster.deletePrefix("/a/");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("only the deletion", () -> driver.shows("Keys since this revision: \u22121 deleted."));
     }
 
     @Test

@@ -77,6 +77,33 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void restoresAnEarlierRevisionOfASnapshotWithItsTtls() throws Exception {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        long expired = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/app/a", "first", lease);
+        cluster.put("/app/b", "gone", expired);
+        cluster.expireLease(expired);
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        cluster.expireLease(lease);
+        connect();
+        openSnapshot(backup);
+        driver.reveal("/app");
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.click("#revision-previous");
+        driver.expect("the expired key", () -> driver.shows("1 revision ago"));
+
+        driver.click("#revision-restore");
+        driver.expect("the source", () -> driver.showsPartly("backup.db at revision 3"));
+        driver.expect("the warning", () -> driver.showsPartly("1 key has a lease that was not found"));
+        driver.click("#dialog-action");
+        driver.expect("the restore", () -> driver.showsToast("Restore /app"));
+        assertThat(get("/app/a")).isEqualTo("first");
+        assertThat(cluster.entry("/app/b").orElseThrow().lease()).isZero();
+        assertThat(cluster.entry("/app/a").orElseThrow().lease()).isNotZero();
+    }
+
+    @Test
     void explainsUnusableFilesAndOpensADataDirectoryWithAWarning() throws Exception {
         put("/k", "v");
         Path backup = home.resolve("backup.db");

@@ -4,12 +4,17 @@ import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -134,5 +139,36 @@ public final class ClusterLeases {
             }
             scheduler.sleep(pause);
         }
+    }
+
+    /** Adds the TTLs that a read at an earlier revision omits. A key whose lease no longer exists loses the lease. */
+    public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
+        Map<Long, Duration> ttls = new HashMap<>();
+        for (long id : past.keys().stream()
+                .map(KeyEntry::lease)
+                .filter(lease -> lease != 0)
+                .distinct()
+                .toList()) {
+            Instant now = scheduler.instant();
+            polls.read(id)
+                    .ifPresent(lease -> ttls.put(
+                            id, Duration.ofSeconds(now.until(lease.expiration()).toSeconds())));
+        }
+        List<KeyEntry> keys = past.keys().stream()
+                .map(key -> withTtl(key, Optional.ofNullable(ttls.get(key.lease()))))
+                .toList();
+        return new Subtree(keys, List.of(), past.unreadable(), past.omitsHiddenKeys());
+    }
+
+    private KeyEntry withTtl(KeyEntry key, Optional<Duration> ttl) {
+        return new KeyEntry(
+                key.key(),
+                key.value(),
+                ttl.map(scheduler.instant()::plus),
+                ttl,
+                key.modRevision(),
+                key.createRevision(),
+                ttl.isPresent() ? key.lease() : 0,
+                key.version());
     }
 }

@@ -76,27 +76,44 @@ final class ChangeLog {
     void extendIfCheap(long oldest, long newest) {
         if (!isReading && isCheap && failure.isEmpty() && hasOlder() && revisions < KeyHistory.DEFAULT_REVISIONS) {
             long wanted = Math.clamp(2 * revisions, FIRST_REVISIONS, KeyHistory.DEFAULT_REVISIONS);
-            read(wanted, () -> past.log(top, withoutBulkLoad(wanted, oldest, newest)));
+            long known = revisions;
+            read(wanted, () -> past.log(top, withoutBulkChange(known, wanted, oldest, newest)));
         }
     }
 
-    /** Shortens a read that would reach into a bulk load. Counting keys reveals one without scanning the history. Blocks. */
-    private long withoutBulkLoad(long wanted, long oldest, long newest) throws EtcdException, InterruptedException {
-        long minKeys = count(newest) - MAX_CHEAP_CHANGES;
-        long low = Math.max(oldest, newest - wanted);
-        if (minKeys <= 0 || count(low) >= minKeys) {
-            return wanted;
-        }
+    /**
+     * Shortens a read that would reach into a bulk load or a mass delete, possibly to 0 revisions. Counting keys reveals
+     * either without scanning the history. Blocks.
+     *
+     * @param known how many revisions have already been read
+     */
+    private long withoutBulkChange(long known, long wanted, long oldest, long newest)
+            throws EtcdException, InterruptedException {
+        long keys = count(newest);
+        // The server also sends the revision before the first wanted one.
+        long limit = Math.max(oldest, newest - wanted - 1);
+        long low = newest - known;
+        // Go back in growing steps, because a load and its deletion cancel each other out.
+        do {
+            if (low <= limit) {
+                return wanted;
+            }
+            low = Math.max(limit, newest - 2 * (newest - low) - 1);
+        } while (isCountNear(keys, low));
         long high = newest;
         while (high - low > 1) {
             long middle = low + (high - low) / 2;
-            if (count(middle) < minKeys) {
-                low = middle;
-            } else {
+            if (isCountNear(keys, middle)) {
                 high = middle;
+            } else {
+                low = middle;
             }
         }
-        return newest - high;
+        return Math.max(0, newest - high - 1);
+    }
+
+    private boolean isCountNear(long keys, long revision) throws EtcdException, InterruptedException {
+        return Math.abs(count(revision) - keys) <= MAX_CHEAP_CHANGES;
     }
 
     private long count(long revision) throws EtcdException, InterruptedException {

@@ -240,7 +240,7 @@ final class TimeTravelViewModel implements AutoCloseable {
             if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * PastKeys.MAX_LOGGED_CHANGES) {
                 log.clear();
                 mark();
-            } else if (update instanceof WatchUpdate.Changed(Event event) && event.node() instanceof KeyEntry) {
+            } else if (update instanceof WatchUpdate.Changed(Event event) && isWrite(event)) {
                 KeyChange change = KeyChange.of(event);
                 newest = Math.max(newest, change.revision());
                 if (log.append(change)) {
@@ -249,6 +249,12 @@ final class TimeTravelViewModel implements AutoCloseable {
             }
         }
         showMarks(marks);
+    }
+
+    /** The watch also reports directories, and repeats a key when the directory of the same name is gone. */
+    private static boolean isWrite(Event event) {
+        return event.node() instanceof KeyEntry
+                && event.revision() == event.node().modRevision();
     }
 
     private void showMarks(Optional<ChangeMarks> next) {
@@ -278,7 +284,9 @@ final class TimeTravelViewModel implements AutoCloseable {
                         .map(failure -> failure instanceof TooLargeException
                                 ? texts.get("travel.tooMany", PastKeys.MAX_LOGGED_CHANGES)
                                 : page.context().failureMessages().apply(failure))
-                        .or(() -> log.coverage().map(read -> CoverageTexts.message(read, texts)))
+                        .or(() -> log.coverage()
+                                .filter(read -> read.firstRevision() <= read.lastRevision())
+                                .map(read -> CoverageTexts.message(read, texts)))
                         .orElse(""));
     }
 

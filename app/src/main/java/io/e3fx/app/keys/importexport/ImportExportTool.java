@@ -75,14 +75,24 @@ public final class ImportExportTool implements Tool {
     }
 
     private void showRestore(ShownCluster from, List<Key> paths) {
-        String target = page.host().title(page.cluster());
-        String message = from.source() instanceof KeySource.Past past
-                ? page.context()
-                        .texts()
-                        .join(page.text("restoreKeys.past", past.revision(), target), page.text("restore.lease"))
-                : page.text("restoreKeys.sentence", page.host().title(from), target);
         List<Key> wanted = paths.isEmpty() ? List.of(from.keys().top()) : paths;
-        show(new RestoreSide(from.source(), wanted, message), Scope.SOURCE_ONLY, Activity.RESTORE);
+        show(
+                new RestoreSide(from.session(), from.source(), wanted, restoreMessage(from)),
+                Scope.SOURCE_ONLY,
+                Activity.RESTORE);
+    }
+
+    private String restoreMessage(ShownCluster from) {
+        String source = page.host().title(from);
+        String target = page.host().title(page.cluster());
+        if (!(from.source() instanceof KeySource.Past past)) {
+            return page.text("restoreKeys.sentence", source, target);
+        }
+        return from.session().isSnapshot()
+                ? page.text("restoreKeys.snapshotPast", source, target, past.revision())
+                : page.context()
+                        .texts()
+                        .join(page.text("restoreKeys.past", past.revision(), target), page.text("restore.lease"));
     }
 
     private void export() {

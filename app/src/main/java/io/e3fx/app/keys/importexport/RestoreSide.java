@@ -1,10 +1,18 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.WantedEntries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,7 +24,8 @@ import javafx.scene.Node;
  * @param paths non-overlapping keys and directories; never empty
  * @param message describes the source and destination to the user
  */
-record RestoreSide(KeySource source, List<Key> paths, String message) implements ComparisonSide {
+record RestoreSide(KeyspaceSession session, KeySource source, List<Key> paths, String message)
+        implements ComparisonSide {
 
     @Override
     public List<Node> fields() {
@@ -30,9 +39,32 @@ record RestoreSide(KeySource source, List<Key> paths, String message) implements
 
     @Override
     public Optional<Callable<Differences>> reading(Planner planner, String directory, Planner.Scope scope) {
-        return Optional.of(() -> source.isPast()
-                ? planner.compareRevision(source.keys(), paths)
-                : planner.compareSnapshot(source.keys(), paths));
+        return Optional.of(() -> {
+            if (!session.isSnapshot()) {
+                return planner.compareRevision(source.keys(), paths);
+            }
+            return source.isPast() ? compareSnapshotRevision(planner) : planner.compareSnapshot(source.keys(), paths);
+        });
+    }
+
+    /** Keys at an earlier revision come without TTLs, which the plan needs to replace missing leases. */
+    private Differences compareSnapshotRevision(Planner planner) throws EtcdException, InterruptedException {
+        Subtree.Bounds bounds = OperationCommands.limits().planned();
+        List<Subtree> sources = new ArrayList<>();
+        int nodes = 0;
+        long bytes = 0;
+        for (Key path : paths) {
+            Subtree read = Subtree.read(source.keys(), path, bounds, _ -> {});
+            nodes += read.size(path);
+            bytes += read.valueBytes();
+            bounds.check(nodes, bytes);
+            sources.add(session.leases().orElseThrow().withTtls(read));
+        }
+        Transfer transfer = new Transfer(
+                Transfer.Kind.FROM_SNAPSHOT,
+                paths.stream().map(path -> new Transfer.Route(path, path)).toList());
+        return new Differences(
+                planner.plan(transfer, new WantedEntries(sources, List.of())), List.of(), List.of(), Losses.NONE);
     }
 
     @Override

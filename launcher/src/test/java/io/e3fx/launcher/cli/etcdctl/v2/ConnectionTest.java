@@ -102,13 +102,15 @@ class ConnectionTest {
         CountDownLatch never = new CountDownLatch(1);
         keys.set((_, _) -> await(never));
 
-        assertThat(ctl("", "--timeout", "50ms", "get", "/k")).isEqualTo(new CtlRun(4, "", """
+        // Without --no-sync, member discovery could time out first.
+        assertThat(ctl("", "--no-sync", "--timeout", "50ms", "get", "/k"))
+                .isEqualTo(new CtlRun(4, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: client: endpoint %1$s exceeded header timeout
 
                                 error #0: client: endpoint %1$s exceeded header timeout
 
                                 """.formatted(url())));
-        assertThat(ctl("", "--timeout", "0", "--total-timeout", "50ms", "get", "/k"))
+        assertThat(ctl("", "--no-sync", "--timeout", "0", "--total-timeout", "50ms", "get", "/k"))
                 .isEqualTo(new CtlRun(4, "", "Error:  context deadline exceeded\n"));
         never.countDown();
     }

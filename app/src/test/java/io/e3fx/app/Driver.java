@@ -11,6 +11,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,14 +67,16 @@ abstract class Driver {
     /** Waits until a control is visible and enabled, then clicks it. */
     void click(String query) {
         require(query + " can be clicked", () -> isUsable(query));
-        if (count(".overview-panels " + query) > 0) {
-            robot.interact(() -> scrollOverviewTo(robot.lookup(query).query()));
-        }
+        robot.interact(() -> scrollTo(query));
         robot.clickOn(query);
     }
 
     /** The test screen is too small for all panels of the overview. */
-    private void scrollOverviewTo(Node node) {
+    void scrollTo(String query) {
+        if (count(".overview-panels " + query) == 0) {
+            return;
+        }
+        Node node = robot.lookup(query).query();
         ScrollPane scroll = robot.lookup(".member-scroll").query();
         scroll.getScene().getRoot().layout();
         Node content = scroll.getContent();
@@ -105,7 +108,13 @@ abstract class Driver {
     }
 
     boolean isUsable(String query) {
-        return robot.lookup(query).queryAll().stream().anyMatch(node -> isShown(node) && !node.isDisabled());
+        return usable(query).isPresent();
+    }
+
+    Optional<Node> usable(String query) {
+        return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream()
+                .filter(node -> isShown(node) && !node.isDisabled())
+                .findFirst());
     }
 
     /** Whether a tree row or a label shows this text. */

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import com.sun.javafx.tk.Toolkit;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
@@ -32,6 +33,22 @@ final class ProcessDriver extends Driver {
     @Override
     void require(String what, Callable<Boolean> condition) {
         await(what, condition);
+    }
+
+    /** Finds and clicks the control in one FX event, because the app may move, disable or replace it at any time. */
+    @Override
+    void click(String query) {
+        if (!FxExtension.IS_HEADLESS) {
+            super.click(query);
+            return;
+        }
+        await(query + " can be clicked", () -> {
+            Toolkit.getToolkit().firePulse();
+            scrollTo(query);
+            return usable(query)
+                    .filter(((FxExtension) robot())::clickUnlessCovered)
+                    .isPresent();
+        });
     }
 
     /** Waits until the condition holds on the FX thread. */

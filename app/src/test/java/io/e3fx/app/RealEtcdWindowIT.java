@@ -111,7 +111,7 @@ class RealEtcdWindowIT {
         driver.click("#save");
         driver.await("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(get("/app/greeting")).isEqualTo("theirs");
-        driver.robot().clickOn("Keep mine");
+        driver.click("Keep mine");
         driver.click("#save");
         driver.awaitCluster("mine", () -> get("/app/greeting").equals("mine"));
 

@@ -62,6 +62,7 @@ public final class LocalClusters implements AutoCloseable {
     private final Queue<ClusterControl> opened = new ConcurrentLinkedQueue<>();
     private final ReadOnlyObjectWrapper<List<Known>> known = new ReadOnlyObjectWrapper<>(List.of());
     private final List<Consumer<LocalViewModel>> listeners = new ArrayList<>();
+    private int pendingChanges;
     private boolean isRefreshing;
     private boolean isClosed;
 
@@ -112,9 +113,12 @@ public final class LocalClusters implements AutoCloseable {
         return known.getReadOnlyProperty();
     }
 
-    /** Refreshes the clusters and their states in the background. */
+    /**
+     * Refreshes the clusters and their states in the background. Does nothing during a change: a stopping cluster stays
+     * locked for a moment after its last member exits, and could not be started or deleted yet.
+     */
     public void refresh() {
-        if (!isRefreshing && !isClosed) {
+        if (!isRefreshing && !isClosed && pendingChanges == 0) {
             isRefreshing = true;
             background.poll(
                     () -> all(home),
@@ -183,10 +187,15 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     private void change(Change change, Known cluster, Consumer<Optional<String>> done) {
-        background.run(() -> attempt(change, cluster), problem -> {
-            refresh();
-            done.accept(problem);
-        });
+        pendingChanges++;
+        background.poll(
+                () -> attempt(change, cluster),
+                () -> {
+                    pendingChanges--;
+                    refresh();
+                },
+                done,
+                _ -> {});
     }
 
     /** Stops polling the clusters when the app exits. Call {@link #releaseAll} afterwards. */

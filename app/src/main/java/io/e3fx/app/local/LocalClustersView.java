@@ -5,7 +5,11 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -31,8 +35,16 @@ public final class LocalClustersView extends VBox {
         void delete(LocalClusters.Known cluster);
     }
 
+    private record RowContent(String name, LocalClusters.State state, int members) {
+        RowContent(LocalClusters.Known cluster) {
+            this(cluster.name(), cluster.state(), cluster.endpoints().size());
+        }
+    }
+
     private final Actions actions;
     private final Texts texts;
+    private final Map<RowContent, HBox> rows = new HashMap<>();
+    private final Map<String, LocalClusters.Known> latest = new HashMap<>();
 
     public LocalClustersView(Actions actions, Texts texts) {
         this.actions = actions;
@@ -42,9 +54,15 @@ public final class LocalClustersView extends VBox {
         show(List.of());
     }
 
+    /** Reuses the rows that look the same, so that a refresh loses neither the focus nor a click in progress. */
     public void show(List<LocalClusters.Known> clusters) {
-        getChildren().setAll(Nodes.label(texts.get("localClusters.title"), "section-title"));
-        clusters.forEach(cluster -> getChildren().add(row(cluster)));
+        List<Node> children = new ArrayList<>(List.of(Nodes.label(texts.get("localClusters.title"), "section-title")));
+        for (LocalClusters.Known cluster : clusters) {
+            latest.put(cluster.name(), cluster);
+            children.add(rows.computeIfAbsent(new RowContent(cluster), _ -> row(cluster)));
+        }
+        rows.values().retainAll(children);
+        getChildren().setAll(children);
         Nodes.show(this, !clusters.isEmpty());
     }
 
@@ -66,29 +84,26 @@ public final class LocalClustersView extends VBox {
     }
 
     private List<Node> buttons(LocalClusters.Known cluster) {
-        Button delete = button(cluster, "delete", () -> actions.delete(cluster));
+        Button delete = button(cluster, "delete", actions::delete);
         return switch (cluster.state()) {
             case STOPPED ->
                 List.of(
-                        button(cluster, "start", () -> actions.open(cluster)),
-                        button(cluster, "memory", () -> actions.changeMemory(cluster)),
+                        button(cluster, "start", actions::open),
+                        button(cluster, "memory", actions::changeMemory),
                         delete);
-            case RUNNING ->
-                List.of(
-                        button(cluster, "show", () -> actions.open(cluster)),
-                        button(cluster, "stop", () -> actions.stop(cluster)));
+            case RUNNING -> List.of(button(cluster, "show", actions::open), button(cluster, "stop", actions::stop));
             case CORRUPT -> List.of(delete);
         };
     }
 
-    private Button button(LocalClusters.Known cluster, String name, Runnable action) {
+    private Button button(LocalClusters.Known cluster, String name, Consumer<LocalClusters.Known> action) {
         Button button = new Button(texts.get("localClusters." + name));
         button.setId(name + "-cluster-" + cluster.name());
         button.setMnemonicParsing(false);
         button.setAccessibleText(button.getText() + " " + cluster.name());
         button.getStyleClass().add(Styles.SMALL);
         button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
+        button.setOnAction(_ -> action.accept(latest.getOrDefault(cluster.name(), cluster)));
         return button;
     }
 }

@@ -47,7 +47,7 @@ public final class FxExtension extends ApplicationExtension {
     private static final int CLICK_DISTANCE = 12;
 
     /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */
-    private static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
+    public static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
 
     private Runnable settle = FxExtension::flush;
 
@@ -200,6 +200,25 @@ public final class FxExtension extends ApplicationExtension {
                 List.of(pressed).forEach(mouse::releaseMouse);
             }
         });
+    }
+
+    /** Returns whether the node was under the pointer and was clicked. Call it on the FX thread, and only headless. */
+    public boolean clickUnlessCovered(Node node) {
+        Node target = node;
+        for (Node above = node; above != null; above = above.getParent()) {
+            if (above.isMouseTransparent()) {
+                target = above.getParent();
+            }
+        }
+        Point2D place = point(node).query();
+        Robot mouse = new Robot();
+        mouse.mouseMove(place.subtract(CLICK_DISTANCE, 0));
+        mouse.mouseMove(place);
+        if (!target.isHover()) {
+            return false;
+        }
+        mouse.mouseClick(MouseButton.PRIMARY);
+        return true;
     }
 
     private PointQuery visible(String query) {

@@ -1,0 +1,67 @@
+package io.e3fx.app.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.LocalClusters.Known;
+import io.e3fx.app.local.LocalClusters.State;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(FxExtension.class)
+class LocalClustersViewTest implements LocalClustersView.Actions {
+
+    private final List<Known> opened = new ArrayList<>();
+    private LocalClustersView view;
+
+    @Start
+    void start(Stage stage) {
+        view = new LocalClustersView(this, Texts.load());
+        view.show(List.of(known("a", State.RUNNING, "1g"), known("b", State.STOPPED, "1g")));
+        stage.setScene(new Scene(view, 420, 360));
+        stage.show();
+    }
+
+    @Test
+    void buttonKeepsTheFocusAcrossARefreshAndActsOnTheRefreshedCluster(FxRobot robot) {
+        Node start = robot.lookup("#start-cluster-b").query();
+        robot.interact(start::requestFocus);
+        Known refreshed = known("b", State.STOPPED, "3g");
+
+        robot.interact(() -> view.show(List.of(known("a", State.STOPPED, "1g"), refreshed)));
+
+        assertThat(view.getScene().getFocusOwner()).isSameAs(start);
+        assertThat(robot.lookup("#stop-cluster-a").tryQuery()).isEmpty();
+        robot.clickOn(start);
+        assertThat(opened).containsExactly(refreshed);
+    }
+
+    private static Known known(String name, State state, String memory) {
+        return new Known(name, Path.of(name), state, List.of(), Optional.of(MemberMemory.parse(memory)));
+    }
+
+    @Override
+    public void open(Known cluster) {
+        opened.add(cluster);
+    }
+
+    @Override
+    public void stop(Known cluster) {}
+
+    @Override
+    public void changeMemory(Known cluster) {}
+
+    @Override
+    public void delete(Known cluster) {}
+}

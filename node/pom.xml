@@ -74,7 +74,7 @@
             <id>default-jar</id>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <!-- Run by -jar: the order of the class path is settled, as the JVM's cache of classes needs it. -->
+              <!-- Members start with -jar, which fixes the class path order, as the AOT cache requires. -->
               <archive>
                 <manifest>
                   <addClasspath>true</addClasspath>
@@ -84,7 +84,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- For other modules' tests, to which the Class-Path above would add a second logging provider. -->
+            <!-- Other modules' tests use this jar, because the Class-Path above adds a second logging provider. -->
             <id>classes</id>
             <goals><goal>jar</goal></goals>
             <configuration><classifier>classes</classifier></configuration>

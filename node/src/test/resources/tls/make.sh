@@ -1,12 +1,12 @@
 #!/bin/sh
-# Makes the certificates and keys of the tests anew; they are good for a hundred years. Needs openssl 3.
+# Regenerates the test certificates and keys, which are valid for 100 years. Requires OpenSSL 3.
 set -eu
 cd "$(dirname "$0")"
 days=36500
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# signed NAME KEY SERIAL EXTENSIONS: a certificate for the key, signed by the authority
+# signed NAME KEY SERIAL EXTENSIONS: issues a certificate for the key, signed by the test CA
 signed() {
     openssl req -new -key "$2" -subj "/CN=$1" -out "$work/csr"
     printf '%s\n' "$4" > "$work/ext"

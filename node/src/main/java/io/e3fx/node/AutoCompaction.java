@@ -17,8 +17,8 @@ final class AutoCompaction {
     private static final int SLACK_DIVISOR = 10;
 
     /**
-     * A history smaller than 1% of the quota is not compacted to free space. Otherwise a nearly full store would cancel
-     * every lagging watch.
+     * The history is compacted to free space only if it takes at least 1% of the quota. Otherwise a nearly full store
+     * would be compacted constantly, which would cancel every lagging watch.
      */
     private static final int MIN_GAIN_DIVISOR = 100;
 

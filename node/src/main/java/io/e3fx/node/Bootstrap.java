@@ -58,7 +58,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkIsNew(info, id);
             }
-            // The ID of a member that changed its URLs or joined later cannot be derived from the flags.
+            // Also match by peer URL, because the flags do not yield the ID of a member that moved or joined later.
             for (ClusterMember member : info.membership().members()) {
                 if (addresses(member.peerUrls()).equals(ownAddresses)) {
                     checkIsNew(info, member.id());

@@ -50,7 +50,7 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements Dat
             return Optional.ofNullable(initialMembers().get(config.name()))
                     .map(urls -> MemberId.initial(urls, config.cluster().token()));
         } catch (ConfigException e) {
-            // etcd ignores these flags on a restart, so an invalid value is not an error.
+            // etcd ignores the --initial-* flags on a restart, so an invalid value is not an error.
             return Optional.empty();
         }
     }

@@ -101,7 +101,7 @@ public final class Main {
             OwnerWatch.await(System.in, unless, OwnerWatch.INTERVAL);
             System.exit(STOPPED);
         } catch (InterruptedException e) {
-            // Not expected: no other code holds a reference to this thread.
+            // This should not happen, because no other code has a reference to this thread.
             Thread.currentThread().interrupt();
         }
     }
@@ -119,7 +119,7 @@ public final class Main {
             if (isRemoved) {
                 printError(new RemovedException());
             }
-            // Otherwise a signal would yield an exit status of 128 or more, which suggests a failure.
+            // Set the status explicitly. After a signal it would be 128 or more, which suggests a failure.
             Runtime.getRuntime().halt(STOPPED);
         }
 

@@ -216,7 +216,7 @@ final class Node implements AutoCloseable {
         V3PeriodicProposals v3Proposals = v3PeriodicProposals(consensus, clock, identity, config);
         closeOnStop(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
-        // Runs first on shutdown.
+        // This step is registered last, so it runs first on shutdown.
         opened.push(consensus::prepareToStop);
     }
 

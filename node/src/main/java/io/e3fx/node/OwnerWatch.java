@@ -15,13 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the owner process to exit, which closes a pipe to this member. The member then exits too, unless it is
- * detached. A detached member exits once its marker file is deleted and no owner holds the adjacent {@code lock} file.
+ * Waits for the owner (the process that started this member) to exit, which closes a pipe to this member. The member
+ * then exits too, unless it is detached. A detached member exits once its marker file is deleted and no owner holds the
+ * adjacent {@code lock} file.
  */
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
 
-    /** The polling interval: short enough for members to exit within seconds, since checking two files is cheap. */
+    /** The polling interval. Checking two files is cheap, so it is short enough for members to exit within seconds. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private OwnerWatch() {}

@@ -95,7 +95,7 @@ final class V3PeriodicProposals {
         if (old.isPresent()) {
             return Optional.of(v3(new V3Request.Compact(old.getAsLong())));
         }
-        // Each applied batch frees part of the compacted history.
+        // Propose a no-op, because each applied batch frees part of the compacted history.
         return state.v3().keyspace().needsSweep()
                 ? Optional.of(new Command.Barrier(clock.instant()))
                 : Optional.empty();

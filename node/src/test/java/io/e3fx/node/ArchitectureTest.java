@@ -114,7 +114,7 @@ class ArchitectureTest {
     static final ArchRule metricsUseNoOtherApi =
             onlyUses("api.metrics", "api.http", "machine", "v2", "v3", "cluster", "stats");
 
-    /** Only the state machine depends on both versions; the root package wires their APIs together. */
+    /** v2 and v3 must not depend on each other. Only the state machine and the root package use both. */
     @ArchTest
     static final ArchRule v2DoesNotKnowV3 = independentOf("v2", "v3");
 

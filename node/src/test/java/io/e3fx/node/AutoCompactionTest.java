@@ -44,7 +44,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void compactsNothingWithoutRetention() {
+    void compactsNothingIfWholeHistoryIsRetained() {
         assertThat(due(new AutoCompaction(new Retention.Everything()), 1_000_000, -1, 0))
                 .isEmpty();
     }
@@ -65,7 +65,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void keepsHistoryIfLiveKeysFillStore() {
+    void doesNotCompactIfQuotaIsFilledByLiveKeys() {
         V3Store store = V3Store.EMPTY;
         for (int i = 0; i < 98; i++) {
             store = put(store, "key" + i);

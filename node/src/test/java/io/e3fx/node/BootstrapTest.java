@@ -150,7 +150,7 @@ class BootstrapTest {
     }
 
     @Test
-    void joinedOrMovedMemberCannotBootstrapAgain() {
+    void bootstrapFailsIfStartedMemberHasSamePeerUrls() {
         Membership others = new InitialMembers("u", new TreeMap<>(Map.of("b", urls(2)))).membership();
         Membership joined = done(done(others.add(NEW, urls(1))).admit(NEW, new DataId(1)));
         responses = List.of(known(joined, 3));

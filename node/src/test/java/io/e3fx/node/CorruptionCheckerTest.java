@@ -93,7 +93,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void compactionIsCheckedUntilAllMembersHaveResponded() {
+    void repeatsCompactionHashCheckUntilAllMembersRespond() {
         setPeer(B, state("1", "x"));
         checker.checkCompaction();
         var _ = consensus.propose(new Command.V3Operation<>(new V3Request.Compact(3), Instant.EPOCH));

@@ -91,7 +91,7 @@ class CrossApiAuthWireTest {
     }
 
     /**
-     * Without this check, anyone could become root on the API that has auth disabled, and use it to change the
+     * Without the root check, anyone could become root on the API that has auth disabled, and then change the
      * membership.
      */
     @ParameterizedTest
@@ -132,7 +132,7 @@ class CrossApiAuthWireTest {
         assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body()).contains("invalid auth token");
     }
 
-    /** After this login error, clients continue without a token and can still access the v3 keys. */
+    /** The "auth is not enabled" error makes clients continue without a token, so they can still access v3 keys. */
     @ParameterizedTest
     @CsvSource({"root:v3", "ann:v2", "unknown:v2"})
     void v3LoginReportsAuthDisabledUnlessCallerIsV2Root(String user) throws IOException {
@@ -143,7 +143,7 @@ class CrossApiAuthWireTest {
 
     @ParameterizedTest
     @CsvSource({"v2", "v3", "v2 v3"})
-    void adminTokenChangesMembersButNotUsers(String enabled) throws IOException {
+    void adminTokenPermitsMemberChangesButNotUserChanges(String enabled) throws IOException {
         enable(enabled);
         String token = "Bearer " + InMemoryNode.TOKEN;
 

@@ -73,7 +73,7 @@ class ListenersTest {
     }
 
     @Test
-    void unixSocketReplacesStaleFileIsAdvertisedAndIsDeletedOnClose(@TempDir Path folder) throws Exception {
+    void servesOnUnixSocketDespiteStaleFileAndDeletesSocketOnClose(@TempDir Path folder) throws Exception {
         Path socket = folder.resolve("s");
         listen(socket).close();
         String url = "unix://" + socket;

@@ -169,7 +169,7 @@ class PeriodicProposalsTest {
                         .orElseThrow()
                         .clientUrls())
                 .isEqualTo(PUBLICATION.clientUrls());
-        // The ticker is single-threaded, so the next proposal proves that nothing was published in between.
+        // The ticker has one thread, so a repeated publication would arrive before the proposal expected below.
         cluster.role = Leadership.Role.LEADER;
         assertThat(cluster.take()).isEqualTo(SETTLE);
     }

@@ -34,7 +34,7 @@ class RecordedFormatTest {
     private Path folder;
 
     @Test
-    void dataDirectoryKeepsItsFormatUntilALearnerIsAddedWithAHigherLimit() throws Exception {
+    void upgradesDataFormatOnlyWhenRaisedLearnerLimitIsUsed() throws Exception {
         unpack();
         try (StartedNode node = StartedNode.alone(folder, FLAGS)) {
             assertWhole(node);

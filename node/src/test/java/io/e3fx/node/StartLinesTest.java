@@ -104,7 +104,7 @@ class StartLinesTest {
                 "ETCD_AUTO_COMPACTION_RETENTION", "1000",
                 "ETCD_QUOTA_BACKEND_BYTES", "4294967296",
                 "ETCD_SNAPSHOT_COUNT", "50000",
-                // Milvus leaves this at the default, which is a fixed port; the test needs a free port.
+                // Milvus uses the default peer URL, but the test needs a free port.
                 "ETCD_LISTEN_PEER_URLS", "http://" + peer);
 
         try (StartedNode node = new StartedNode(words(line), variables).awaitReady()) {

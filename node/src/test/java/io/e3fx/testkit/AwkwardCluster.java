@@ -197,7 +197,7 @@ public enum AwkwardCluster {
             return entered.stream().map(TestMember::endpoint).toList();
         }
 
-        /** Absent if authentication is disabled. */
+        /** Returns the restricted user's credentials, or empty if authentication is disabled. */
         public Optional<Credentials> restrictedUser() {
             return user;
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Runs test classes that start a local cluster on the default ports one at a time, across all test JVMs. */
+/** Serializes, across all test JVMs, the test classes that start a local cluster on the default ports. */
 public final class DefaultPorts implements BeforeAllCallback, AfterAllCallback {
     private FileChannel lock;
 

@@ -16,8 +16,8 @@ public final class FreePorts {
             23_000 + (Integer.parseInt(System.getProperty("e3fx.test.fork", "1")) - 1) * PER_FORK;
 
     /**
-     * The distance between allocated ports, which leaves the adjacent ports free for members added later. Coprime to
-     * {@link #PER_FORK}.
+     * The distance between allocated ports. It leaves adjacent ports free for members added later, and is coprime to
+     * {@link #PER_FORK} so that every port in the range is tried.
      */
     private static final int STEP = 101;
 

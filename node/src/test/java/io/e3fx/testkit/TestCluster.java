@@ -83,8 +83,8 @@ public final class TestCluster {
     }
 
     /**
-     * All peer URLs share one host, like the client URLs. The app uses a member's loopback URL only if that member is
-     * on the same machine.
+     * Returns a member's peer URLs. All members share one host, because the app uses a member's loopback client URL
+     * only if that member appears to be on the same machine.
      */
     private static List<MemberUrl> peerUrls(String name) {
         return List.of(new MemberUrl("http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(1)))));

@@ -78,7 +78,7 @@ public final class Traffic {
         return taken;
     }
 
-    /** Each request consumes at most one one-shot rule, so several can be queued. */
+    /** Records a request and applies the matching rules. Of the one-shot rules, only the first match is consumed. */
     void intercept(SentRequest request, Roundtrip roundtrip) {
         synchronized (this) {
             requests.add(request);

@@ -72,7 +72,7 @@ class TrafficTest {
         assertThat(isApplied()).isTrue();
     }
 
-    /** Bypasses {@code keys()}, which would resolve an unknown outcome. */
+    /** Sends one write. Bypasses {@code keys()}, which would send more requests to resolve an unknown outcome. */
     private Reply<?> writeOnce() throws Exception {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("/dir/key"))

@@ -30,7 +30,7 @@ class VirtualSchedulerTest {
         assertThat(woken.resultNow()).isEqualTo(Duration.ofHours(2).toNanos());
     }
 
-    /** Neither thread calls the scheduler, and at most moments one of them is parked. */
+    /** The two threads are hard to detect as busy: neither calls the scheduler, and usually one of them is parked. */
     @Test
     void settlesOnlyAfterThreadsHaveStoppedWakingEachOther() {
         for (int round = 0; round < 200; round++) {

@@ -18,8 +18,8 @@ public sealed interface FileText {
         private static final Pattern BARE_LF = Pattern.compile("(?<!\r)\n");
 
         /**
-         * Converts line endings to LF, unless the text already has a bare LF: in such a file, a CR may be part of a
-         * value.
+         * Converts line endings to LF. Text that already has a bare LF is left unchanged, because a CR in such a file
+         * may be part of a value.
          */
         private static Decoded normalized(String text) {
             if (BARE_LF.matcher(text).find()) {

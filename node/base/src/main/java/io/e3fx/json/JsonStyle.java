@@ -26,7 +26,6 @@ public enum JsonStyle {
             .characterEscapes(new GoEscapes())
             .build();
 
-    /** The JSON text of the value. */
     public String write(Object value) {
         JsonFactory factory = switch (this) {
             case PLAIN -> PLAIN_FACTORY;

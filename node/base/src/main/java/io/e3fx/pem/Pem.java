@@ -219,8 +219,8 @@ public final class Pem {
         if (blocks.isEmpty() && begin.find()) {
             throw invalid(path, "tls: PEM block " + begin.group(1) + " has no END line");
         }
-        // A commented-out certificate must not be trusted. Blocks preceded by other text on their line are accepted
-        // only if no block starts at the beginning of a line.
+        // Skip blocks that follow other text on their line, because a commented-out certificate must not be trusted.
+        // Accept them only if no block starts at the beginning of a line.
         List<Block> regular = blocks.stream()
                 .filter(found -> found.prefix().matches("\\P{Graph}*"))
                 .toList();

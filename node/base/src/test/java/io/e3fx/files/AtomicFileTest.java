@@ -81,7 +81,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void secretsAndUserFilesAreOwnerOnlyDespiteReadableTemporaryFile() throws Exception {
+    void createsOwnerOnlyFilesEvenIfReadableTemporaryFileExists() throws Exception {
         Files.writeString(folder.resolve("whole.tmp"), "leftover");
         AtomicFile.writeSecret(target, "secret");
         try (AtomicFile file = AtomicFile.open(temporary)) {

@@ -24,7 +24,7 @@ class JsonObjectTest {
     }
 
     @Test
-    void absentValuesAreNullOrOmitted() {
+    void writesEmptyOptionalsAsNullUnlessNullsAreRemoved() {
         JsonObject json = JsonObject.EMPTY
                 .with("a", Optional.empty())
                 .with("b", Optional.of(OptionalInt.empty()))

@@ -89,7 +89,7 @@ final class BoltWriter {
     private void finishBucket() {
         List<Child> level = List.copyOf(leaves);
         while (level.size() > 1) {
-            // Distribute the children evenly, because bbolt panics when it rebalances below a branch with one child.
+            // Distribute the children evenly, because a branch with one child makes bbolt panic when rebalancing.
             int branches = Math.ceilDiv(level.size(), MAX_CHILDREN);
             List<Child> above = new ArrayList<>();
             for (long i = 0; i < branches; i++) {

@@ -180,7 +180,7 @@ final class Buckets {
         SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));
         buckets.put(KEY, () -> rows(changes.iterator()));
-        // etcd 3.6 treats a file with a term but no storage version as a 3.5 file.
+        // Omit the storage version. etcd 3.6 treats a file that has a term but no storage version as a 3.5 file.
         List<Pair> meta = new ArrayList<>(List.of(
                 pair("consistent_index", bigEndian(info.raftIndex())), pair("term", bigEndian(info.raftTerm()))));
         if (info.compactedRevision() > 0) {

@@ -27,8 +27,8 @@ public sealed interface LaterWrites {
     record Unknown() implements LaterWrites {}
 
     /**
-     * Checks a file or data directory without reading its keys. Reports no later writes for an unusable file, because
-     * opening it reports the actual error.
+     * Checks a file or data directory for missing writes, without reading its keys. Returns {@link None} for an
+     * unusable file, because the caller gets the actual error when it opens the file.
      */
     static LaterWrites of(Path path) throws InterruptedException {
         try (SnapshotFile file = SnapshotFile.openUnverified(path)) {

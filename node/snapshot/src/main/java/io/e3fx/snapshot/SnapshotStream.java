@@ -23,7 +23,7 @@ public final class SnapshotStream extends InputStream {
     /**
      * Encodes everything once up front, because the file header contains the page count.
      *
-     * @param info its revision must equal its compacted revision if it is higher than the revision of the last change
+     * @param info if its revision is higher than that of the last change, it must be compacted at that revision
      * @param changes the retained history, ordered by revision and sub revision; iterated twice, and must not change in
      *     between
      */

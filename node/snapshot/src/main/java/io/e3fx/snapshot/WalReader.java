@@ -95,7 +95,7 @@ final class WalReader {
             lastIndex = firstIndex(file) - 1;
             readFile(file);
         }
-        // A snapshot after the applied index may have come from a leader, and may not have replaced this database yet.
+        // A snapshot after the applied index may be a leader's, with writes that both this database and the WAL lack.
         return first >= 0 && Math.max(lastIndex, snapshotIndex) >= appliedIndex && snapshotIndex <= appliedIndex;
     }
 

@@ -142,7 +142,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void emptyStoreTakesRevisionFromCompaction() throws Exception {
+    void snapshotWithoutKeysUsesCompactedRevisionAsCurrentRevision() throws Exception {
         var info = new SnapshotInfo(9, 9, List.of(), NO_AUTH, 0, 0, "");
         try (SnapshotFile file = Samples.open(write(new SnapshotStream(info, List.of()).readAllBytes()))) {
             assertThat(file.info()).isEqualTo(info);

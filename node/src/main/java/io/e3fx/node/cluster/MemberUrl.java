@@ -20,7 +20,7 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final int MAX_PORT = 65535;
 
     /**
-     * Accepts a URL for which {@link #problem} is empty, or a Unix domain socket client URL with any path.
+     * Normalizes and validates the URL. It must pass {@link #problem}, unless it names a Unix domain socket.
      *
      * @throws IllegalArgumentException with the validation error as its message
      */

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class ClientFlags {
     private static final Duration DEFAULT_TOKEN_TTL = Duration.ofMinutes(5);
 
-    /** The same minimum as in grpc-go. */
+    /** The minimum keepalive interval, as in grpc-go. */
     private static final Duration MIN_KEEPALIVE_INTERVAL = Duration.ofSeconds(1);
 
     private static final Flag<Long> MAX_STREAMS = new Flag<>(

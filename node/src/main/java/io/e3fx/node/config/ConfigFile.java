@@ -24,7 +24,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * configuration file either has the same meaning here or is rejected (docs/etcd.md).
  */
 final class ConfigFile {
-    /** The keys common to both sections. Their flags are not accepted at the top level. */
+    /** The keys of the client and peer TLS sections. The matching flag names are not accepted as top-level keys. */
     private static final List<String> SECTION_KEYS = List.of(
             "cert-file",
             "key-file",

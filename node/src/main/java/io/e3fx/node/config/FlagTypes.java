@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The flag types. They are not constants of {@link FlagType}, because the AOT cache cannot hold what an interface's
- * static initializer creates, so they would be recreated at every startup.
+ * The flag types. As constants of {@link FlagType} they would be recreated at every startup, because the AOT cache
+ * cannot hold objects that an interface's static initializer creates.
  */
 final class FlagTypes {
     static final FlagType<String> TEXT = text -> text;

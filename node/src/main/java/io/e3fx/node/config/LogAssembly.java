@@ -52,7 +52,7 @@ final class LogAssembly {
                 return new LogOutput.File(Path.of(name));
             }
         } catch (InvalidPathException _) {
-            // Reported below, like an empty path.
+            // An invalid path is reported below, like an empty path.
         }
         throw ConfigException.invalid("unknown log-output "
                 + FlagTexts.quote(name)

@@ -110,7 +110,8 @@ final class Deadlines {
     }
 
     /**
-     * Returns checkpoints for a batch of the leases that a new leader would extend by {@code interval} or more.
+     * Returns checkpoints for a batch of leases whose remaining TTL is at least {@code interval} below the stored
+     * value.
      *
      * @param selected receives each lease's ID before that lease can be renewed again
      */

@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 public final class Lessor implements LeaseTimes {
-    /** The same fixed interval as in etcd. */
+    /** The time between lease checkpoints, which is fixed, as in etcd. */
     public static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
     private final Consensus consensus;
@@ -67,7 +67,7 @@ public final class Lessor implements LeaseTimes {
     public void tick() {
         Leadership leadership = consensus.leadership();
         Applied applied = consensus.applied();
-        // Until an entry of the current term is applied, entries of earlier terms may be missing.
+        // Wait until an entry of the current term is applied. Before that, the state may lack committed entries.
         boolean leads = leadership.role() == Leadership.Role.LEADER && applied.raftTerm() == leadership.raftTerm();
         if (!leads) {
             return;
@@ -129,7 +129,7 @@ public final class Lessor implements LeaseTimes {
 
     @Override
     public CompletableFuture<Optional<Duration>> renew(long id) {
-        // Renew first, because confirming leadership may take longer than the remaining TTL.
+        // Renew before confirming leadership, because the confirmation may take longer than the remaining TTL.
         V3Leases known = consensus.applied().state().v3().leases();
         Optional.ofNullable(known.byId().get(id)).ifPresent(lease -> deadlines.renew(known, lease));
         return leases().thenCompose(leases -> {
@@ -178,7 +178,7 @@ public final class Lessor implements LeaseTimes {
         return consensus
                 .readBarrier()
                 .thenCompose(applied ->
-                        // With a newer leader, the barrier would have returned a later term.
+                        // An unchanged term proves that no newer leader exists.
                         applied.raftTerm() == term
                                 ? CompletableFuture.completedFuture(
                                         // Use the latest state: the state returned by the barrier may lack checkpoints

@@ -167,7 +167,7 @@ public final class EtcdSnapshots {
         List<KeyValue> versions = new ArrayList<>();
         Set<KeyValue> overwritten = Collections.newSetFromMap(new IdentityHashMap<>());
         log.stream().sorted(Comparator.comparing(KeyValue::key)).forEachOrdered(version -> {
-            // Nested transactions let etcd change a key twice in one revision; only the last change can be read.
+            // In etcd, nested transactions can change a key twice in a revision. Only the last change is readable.
             if (!versions.isEmpty()
                     && versions.getLast().modRevision() == version.modRevision()
                     && versions.getLast().key().equals(version.key())) {

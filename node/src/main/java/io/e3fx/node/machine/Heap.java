@@ -9,8 +9,8 @@ package io.e3fx.node.machine;
  */
 public record Heap(long bytes) {
     /**
-     * The keys get a larger share of the heap above this size, because the program and in-flight requests need little
-     * additional memory.
+     * Keys get a larger share of the part of the heap above this size, because the needs of the program and of
+     * in-flight requests hardly grow with the heap.
      */
     private static final long SMALL_BYTES = 384L << 20;
 
@@ -48,7 +48,7 @@ public record Heap(long bytes) {
         return Math.clamp((bytes - MIN_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
     }
 
-    /** The {@code -Xmx} in MiB that supports requests of this size; an eighth is added for what the garbage collector reserves. */
+    /** The {@code -Xmx} value, in MiB, that requests of this size need, plus an eighth for the garbage collector. */
     public static long xmxMebibytesFor(int requestBytes) {
         return mebibytes((MIN_BYTES + (long) HEAP_BYTES_PER_REQUEST_BYTE * requestBytes) / 8 * 9);
     }

@@ -26,7 +26,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     /** The event history is limited to an eighth of the key limit. */
     private static final int HISTORY_DIVISOR = 8;
 
-    /** Enough for a thousand events of typical size. */
+    /** The upper limit of the event history, which is enough for a thousand events of typical size. */
     private static final long MAX_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {

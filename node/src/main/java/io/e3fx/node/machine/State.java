@@ -180,7 +180,7 @@ public record State(
             case Command.MoveMember(var member, var peerUrls, var _) ->
                 members(membership.move(member, peerUrls), Action.UPDATE);
             case Command.RemoveMember(var member, var _) ->
-                // etcd deletes the member's key and creates a removal marker.
+                // Count two writes, because etcd deletes the member's key and creates a removal marker.
                 members(membership.remove(member), Action.DELETE, Action.CREATE);
             case Command.AdmitMember(var member, var data, var _) -> members(membership.admit(member, data));
             case Command.ChangeAuth(var change, var _) -> auth(change);

@@ -82,7 +82,7 @@ public final class WriteCounts {
 
     WriteCounts with(Action action, long succeeded, long failed) {
         if (succeeded == 0 && failed == 0) {
-            return this; // Counts never decrease, so the current counts are zero too.
+            return this; // Nothing changes: counts never decrease, so they are already zero.
         }
         EnumMap<Action, Tally> next = new EnumMap<>(tallies);
         next.put(action, new Tally(succeeded, failed));

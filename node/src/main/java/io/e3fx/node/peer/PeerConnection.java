@@ -122,7 +122,7 @@ final class PeerConnection implements AutoCloseable {
                 }
                 write(next);
             }
-            // A virtual thread would need two system calls for each message.
+            // Use a platform thread, because a virtual thread would need two system calls for each message.
             Thread.ofPlatform().daemon().name("peer-writer").start(() -> write(true));
         } catch (IOException e) {
             close();

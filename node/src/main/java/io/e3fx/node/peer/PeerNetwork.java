@@ -60,8 +60,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Records a fallback URL from the Raft configuration, for a member that may have been removed before this process
-     * started.
+     * Records a URL from the Raft configuration, unless the member's URLs are known. They may be unknown if the member
+     * was removed before this process started.
      */
     public void remember(MemberId member, MemberUrl url) {
         var _ = urls.putIfAbsent(member, List.of(url));

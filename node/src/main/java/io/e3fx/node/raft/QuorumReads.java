@@ -104,7 +104,7 @@ final class QuorumReads implements LeadershipCheck.Peers {
     }
 
     private CompletableFuture<Long> provedIndex() {
-        // Read the term first; the voters then confirm that there is no later one.
+        // Read the term before checking leadership. The voters then confirm that no later term exists.
         long term = parts.control().term();
         if (!parts.control().leads()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));

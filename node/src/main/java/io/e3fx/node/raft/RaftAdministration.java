@@ -88,7 +88,7 @@ final class RaftAdministration implements Administration {
         long deadline = System.nanoTime() + parts.timing().request().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();
         var _ = forwardToLeader(member).whenComplete((done, failure) -> {
-            // Without a response the transfer may have happened anyway.
+            // After a timeout the transfer may still have happened, so check who the leader is.
             if (failure == null || failure.getCause() instanceof TimeoutException) {
                 awaitLeader(member, deadline, result);
             } else {
@@ -193,7 +193,7 @@ final class RaftAdministration implements Administration {
         }
     }
 
-    /** On a busy machine, Ratis may report a failure while the election is still in progress. */
+    /** Succeeds if this member is no longer the leader, even if Ratis reported a failure during a slow election. */
     private static CompletableFuture<Void> transferred(RaftServer.Division division, RaftClientReply reply) {
         return reply.isSuccess() || !division.getInfo().isLeader()
                 ? CompletableFuture.completedFuture(null)

@@ -502,7 +502,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             senders.committed(batch.origin().member());
             if (!applied.state().membership().equals(membership)) {
                 membership = applied.state().membership();
-                // Announce the commit now: a joining member may query any peer, and this member may be about to exit.
+                // Send the commit index now, because a joining member may query any peer and this member may exit soon.
                 senders.followers().forEach(senders::committed);
             }
         }

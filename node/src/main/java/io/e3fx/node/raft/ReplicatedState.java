@@ -261,14 +261,14 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Starts a background snapshot if one is due, and returns the index of any snapshot finished since the last call.
-     * Ratis calls this after every entry until the returned index is recent enough.
+     * Starts a background snapshot if one is due. Returns the index of a snapshot that finished since the last call, if
+     * any. Ratis calls this after every entry until it gets a recent snapshot index.
      */
     @Override
     public long takeSnapshot() {
         long finished = finishedIndex.getAndSet(RaftLog.INVALID_LOG_INDEX);
         if (finished <= installedIndex) {
-            // A newer snapshot from the leader was installed in the meantime, and Ratis counts from its index.
+            // Do not report a local snapshot that is older than the one Ratis has installed from the leader.
             finished = RaftLog.INVALID_LOG_INDEX;
         }
         if (finished == RaftLog.INVALID_LOG_INDEX
@@ -279,7 +279,7 @@ final class ReplicatedState extends BaseStateMachine {
                 try {
                     var _ = write();
                 } catch (IOException _) {
-                    // Already logged; Ratis will request another snapshot.
+                    // The failure is already logged, and Ratis will request another snapshot.
                 } finally {
                     writing.set(false);
                 }

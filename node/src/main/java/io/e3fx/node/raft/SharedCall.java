@@ -66,7 +66,7 @@ final class SharedCall<T> {
         try {
             return request.get();
         } catch (Throwable e) {
-            // Otherwise the callers waiting for the next request would hang.
+            // Turn any throwable into a failure, or the callers that wait for the next request would hang.
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -18,7 +18,7 @@ final class SnapshotSchedule {
     /** Replaying fewer changes than this takes negligible time. */
     private static final long MIN_CHANGES_ON_STOP = 100;
 
-    /** The startup cost of a log byte relative to a snapshot byte. */
+    /** At startup, replaying one byte of log takes as long as loading this many bytes of snapshot. */
     private static final long SNAPSHOT_BYTES_PER_LOG_BYTE = 32;
 
     private final long maxChanges;

@@ -19,7 +19,7 @@ public final class PeerMetrics {
     private final Counter receivedBytes;
     private final Counter failures;
 
-    /** Never pruned, since a process only ever has a few peers. */
+    /** Entries are never removed, because a process only ever has a few peers. */
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
 
     private record Peer(

@@ -72,7 +72,7 @@ public final class DataFolder implements AutoCloseable {
                     identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
-                // Write the log's owner file first, so that even after a crash a directory with an identity also has a
+                // Write the log's owner file before the identity, so that a crash cannot leave an identity without a
                 // log.
                 owner.write(identity.data());
             } else {
@@ -124,12 +124,10 @@ public final class DataFolder implements AutoCloseable {
         return isFirstStart;
     }
 
-    /** Returns the log directory. */
     public Path log() {
         return log;
     }
 
-    /** Returns the snapshot directory. */
     public Path snapshots() {
         return member.resolve("snap");
     }

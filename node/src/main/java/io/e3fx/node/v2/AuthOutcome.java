@@ -1,6 +1,6 @@
 package io.e3fx.node.v2;
 
-/** The outcome of an {@link V2AuthChange}, the same on every member. */
+/** The outcome of a {@link V2AuthChange}, the same on every member. */
 public sealed interface AuthOutcome {
     record UserCreated(V2User user) implements AuthOutcome {}
 

@@ -18,8 +18,8 @@ import org.pcollections.TreePMap;
  */
 public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
-     * As in etcd; counts every write, expiry and refresh in the keyspace (recorded cases watch-cleared,
-     * watch-history-refresh).
+     * The number of indexes that the history covers, as in etcd. Every write, expiry and refresh counts (recorded cases
+     * watch-cleared, watch-history-refresh).
      */
     public static final int CAPACITY = 1000;
 

@@ -173,9 +173,7 @@ final class V2AuthRules {
         return new Transition(auth, 0, new AuthOutcome.Rejected(rejection));
     }
 
-    /**
-     * Rejects a change but still creates the auth directories. Used for errors that etcd detects only when it writes.
-     */
+    /** Rejects a change but consumes the indexes of the initial writes, which etcd makes before it finds the error. */
     private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
         return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));
     }

@@ -92,7 +92,7 @@ public record AuthStore(
 
     private Optional<V3Rejection> rejection(
             V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
-        // As in etcd, admin requests skip this check; otherwise concurrent auth changes would always fail.
+        // As in etcd, only key requests need a current auth revision. Otherwise concurrent auth changes would fail.
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }

@@ -35,7 +35,7 @@ final class V3AuthRules {
         };
     }
 
-    /** Does not increment the auth revision, so tokens stay valid. */
+    /** Enables auth without incrementing the auth revision, so that tokens stay valid. */
     private static Transition enable(AuthStore auth) {
         Optional<V3User> root = auth.user(V3User.ROOT);
         if (auth.isEnabled()) {

@@ -22,7 +22,7 @@ public enum V3Rejection {
     AUTH_NOT_ENABLED("authentication is not enabled"),
     AUTH_FAILED("authentication failed, invalid user ID or password"),
 
-    /** The only one of these etcd messages without the "etcdserver" prefix. */
+    /** This is the only message that does not have the "etcdserver" prefix. */
     NO_PASSWORD_USER("auth", "authentication failed, password was given for no password user"),
     INVALID_AUTH_MANAGEMENT("invalid auth management"),
     ROOT_USER_MISSING("root user does not exist"),

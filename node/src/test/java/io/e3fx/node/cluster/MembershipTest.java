@@ -126,7 +126,7 @@ class MembershipTest {
     }
 
     @Test
-    void allowsOneLearnerWhichVotesOncePromoted() {
+    void learnerBecomesVoterOnlyWhenPromoted() {
         var with = done(three.addLearner(FOURTH, urls("http://h:1"), 1));
         assertThat(with.member(FOURTH).map(ClusterMember::isLearner)).contains(true);
         assertThat(with.voters()).isEqualTo(three.members());

@@ -44,7 +44,7 @@ class SimilarFlagTest {
     }
 
     @Test
-    void veryLongWordIsNotCompared() {
+    void suggestsNothingForWordOverHundredCharacters() {
         String longest = "x".repeat(100);
 
         assertThat(SimilarWord.to(longest, List.of(longest))).contains(longest);

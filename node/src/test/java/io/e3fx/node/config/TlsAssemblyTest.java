@@ -61,7 +61,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void trustedCaRequiresClientCertificate() throws Exception {
+    void trustedCaFileFlagMakesClientCertificatesMandatory() throws Exception {
         assertThat(certificates("--trusted-ca-file=ca.pem")).isEqualTo(Certificates.REQUIRED);
     }
 

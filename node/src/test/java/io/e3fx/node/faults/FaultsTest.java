@@ -49,7 +49,7 @@ final class FaultsTest {
     }
 
     @Test
-    void faultPrecedenceIsRefuseThenDropThenSumOfDelays() {
+    void refuseOverridesDropWhichOverridesSummedDelays() {
         faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
         faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
@@ -83,7 +83,7 @@ final class FaultsTest {
     }
 
     @Test
-    void limitCountsOnlyUnexpiredFaults() {
+    void expiredFaultsDoNotCountTowardFaultLimit() {
         for (int i = 0; i < Faults.MAX_ACTIVE; i++) {
             assertThat(faults.begin(delay(i + 1), MINUTE)).isTrue();
         }

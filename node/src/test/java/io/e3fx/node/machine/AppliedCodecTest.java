@@ -91,7 +91,7 @@ class AppliedCodecTest {
     }
 
     @Test
-    void firstCheckpointRaisesFormatAndRoundTrips() {
+    void leaseCheckpointIsSavedInFormatThreeAndRestored() {
         State granted = State.initial(THREE)
                 .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
                 .next()

@@ -20,7 +20,7 @@ class ClusterInfoCodecTest {
             new InitialMembers("t\u00f6ken", new TreeMap<>(Map.of("a", urls("a:1", "a:2"), "\u00e9", urls("[::1]:3"))));
 
     @Test
-    void roundTrips() {
+    void clusterInfoSurvivesEncodingAndDecoding() {
         ClusterInfo known = sample();
         assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(known))).isEqualTo(known);
     }
@@ -34,7 +34,7 @@ class ClusterInfoCodecTest {
         assertRejected(Arrays.copyOf(whole, whole.length + 1));
     }
 
-    /** Version 2 added the last field, which is a zero count here. */
+    /** Version 1 lacks the last field of version 2. Here that field is a single zero byte, which the test removes. */
     @Test
     void readsVersionOne() {
         ClusterInfo sample = sample();

@@ -54,7 +54,7 @@ class HeapTest {
         State state = State.initial(THREE).apply(set("/a", "v".repeat(1000))).next();
         byte[] snapshot = snapshot(state);
         long needed = 2 * state.v2().store().bytes() + 4;
-        // Corrupting a byte after the size field shows which check runs first.
+        // Corrupt the checksum, so that the exception shows whether the heap check ran before the keys were read.
         snapshot[snapshot.length - 1] ^= 1;
 
         assertThatThrownBy(() -> read(snapshot, needed - 8)).isInstanceOf(InsufficientHeapException.class);

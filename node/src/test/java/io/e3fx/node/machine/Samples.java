@@ -36,8 +36,8 @@ final class Samples {
     private static final List<String> NAMES = List.of("a", "b", "_h", "\u00e9");
 
     /**
-     * Three capacities: the first is too small for the random keys, the second is too small for their events, and the
-     * third fits both.
+     * Three member capacities in bytes. The first is too small for the random keys, the second fits the keys but not
+     * their event history, and the third fits both.
      */
     private static final List<Integer> CAPACITIES = List.of(12_000, 100_000, 1 << 24);
 

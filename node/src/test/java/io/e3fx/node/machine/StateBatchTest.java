@@ -109,7 +109,7 @@ class StateBatchTest {
     }
 
     @Test
-    void marksFullyRejectedBatchAsApplied() {
+    void recordsBatchAsAppliedEvenIfAllCommandsAreRejected() {
         Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
         state = state.apply(new Batch(origin(1), 3, List.of(missing))).next();
 

@@ -52,7 +52,7 @@ class StateTest {
     }
 
     @Test
-    void singleMemberClusterIsReadyAtIndexThree() {
+    void singleMemberClusterHasEtcdIndexThreeAfterStartup() {
         assertThat(ready(ONE).v2().store().etcdIndex()).isEqualTo(3);
     }
 

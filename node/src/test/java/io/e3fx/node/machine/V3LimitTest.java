@@ -41,7 +41,7 @@ class V3LimitTest {
     }
 
     @Test
-    void writeOverLimitRaisesAlarmForSmallestMember() {
+    void writeOverLimitRaisesAlarmForMemberWithLeastCapacity() {
         State full = withCapacity(PAIR).apply(put("a")).next();
 
         assertThat(full.v3().spaceQuota().alarms())

@@ -211,7 +211,7 @@ final class PeerLinkTest {
     }
 
     @Test
-    void callAfterRetryNowWaitsForReconnect() throws Exception {
+    void callSucceedsImmediatelyAfterReconnectIsRequested() throws Exception {
         link = network.link(MEMBER);
         while (link.isReachable()) {
             Thread.onSpinWait();
@@ -270,7 +270,7 @@ final class PeerLinkTest {
     }
 
     @Test
-    void disconnectsUnknownProtocol() throws Exception {
+    void disconnectsCallerThatUsesUnknownProtocol() throws Exception {
         try (PeerServer _ = serve();
                 Socket client = new Socket(url.host(), url.port())) {
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.UTF_8));

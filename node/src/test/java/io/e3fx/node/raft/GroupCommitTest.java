@@ -222,7 +222,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void singleAmbiguousAttemptMakesOutcomeUnknown() throws Exception {
+    void outcomeIsUnknownIfAnyAttemptMayHaveReachedLeader() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
@@ -257,7 +257,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void commandQueuedAfterLostBatchKeepsOwnDeadline() throws Exception {
+    void eachQueuedCommandTimesOutAtItsOwnDeadline() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var lost = commits.propose(set("lost"));
         Sent first = leader.next();

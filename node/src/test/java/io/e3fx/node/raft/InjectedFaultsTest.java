@@ -58,7 +58,7 @@ final class InjectedFaultsTest {
     void partitionedLeaderStepsDownAndRejoinsAsFollower(Effect cut) throws Exception {
         start(new RaftCluster(folder, 3, 1_000_000));
         MemberId old = cluster.leader();
-        // Read once before the partition: this leadership check must not be reused for a later read.
+        // Read before the partition, to verify below that a later read does not reuse this read's leadership check.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
         Applied stale = cluster.member(old).applied();
         begin(old, new Fault(Optional.empty(), BOTH, cut));
@@ -140,13 +140,13 @@ final class InjectedFaultsTest {
 
         for (int i = 1; i <= 10; i++) {
             long index = cluster.set(follower, "/n", "" + i).applied().raftIndex();
-            // A slow batch is resent, and then appears in the log twice.
+            // Each write must add one log entry. A batch delayed for too long would be resent and add two.
             assertThat(index).isEqualTo(before + i);
         }
     }
 
     @Test
-    void resolvesLostTransferResponseByCheckingLeader() throws Exception {
+    void transferWithoutResponseSucceedsIfTargetIsLeader() throws Exception {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();

@@ -202,7 +202,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void queriesAllVotersIfLastMajorityIsObsolete() {
+    void queriesAllVotersIfVoterOfPreviousMajorityWasRemoved() {
         var _ = confirm();
         reply(C, TERM);
         probed.clear();

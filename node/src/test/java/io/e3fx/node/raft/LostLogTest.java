@@ -139,7 +139,7 @@ class LostLogTest {
     }
 
     @Test
-    void checksDirectoryOfEarlierReleaseAgainstItsSnapshot() throws Exception {
+    void detectsEmptiedLogEvenWithoutAppliedIndexFile() throws Exception {
         takeSnapshot();
         cluster.set(id, "/last", "1");
         cluster.stop(id);

@@ -210,7 +210,7 @@ class RaftAdministrationTest {
         return cluster.member(contacted).administration().makeLeader(next).get(30, TimeUnit.SECONDS);
     }
 
-    /** On a busy machine a transfer may time out, which must be harmless. */
+    /** Transfers leadership and returns whether it succeeded. On a busy machine a transfer may time out. */
     private static boolean isMadeLeader(RaftCluster cluster, MemberId contacted, MemberId next) {
         try {
             assertThat(makeLeader(cluster, contacted, next).leader()).contains(next);

@@ -40,7 +40,7 @@ class RaftBootstrapTest {
         }
     }
 
-    /** The election timeout is longer than the test timeout, so the test fails if a member waits for it. */
+    /** The election timeout is longer than the test timeout, so the test fails if a member waits that long. */
     @Test
     void simultaneousStartSkipsElectionTimeout() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
@@ -76,7 +76,7 @@ class RaftBootstrapTest {
             delete(folder.resolve(forgetful.text()));
             assertThat(cluster.member(leader).applied().state().membership().member(forgetful))
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
-            // The responses that the member would get on its first start, which would make its bootstrap fail.
+            // The leader still reports the old data directory ID, which would make the member's bootstrap fail.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())
                     .fetchClusterInfo(
                             List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));

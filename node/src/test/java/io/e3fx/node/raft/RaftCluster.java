@@ -344,7 +344,7 @@ public final class RaftCluster implements AutoCloseable {
         try {
             consensus.start();
         } catch (IOException e) {
-            // The member's log is open and may be in use.
+            // Close the member, because the failed start has left its log open.
             consensus.close();
             throw e;
         }
@@ -426,7 +426,7 @@ public final class RaftCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (!failures.isEmpty()) {
-            // A real member halts here, because Ratis may wait forever for a failed log.
+            // Do not stop the members: Ratis may wait forever for a failed log. A real member would have halted.
             return;
         }
         stopAll();

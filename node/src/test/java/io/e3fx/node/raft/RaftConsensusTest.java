@@ -182,7 +182,7 @@ class RaftConsensusTest {
             cluster.set(cluster.leader(), "/a", "1");
             assertReadsWithoutEntry(cluster);
 
-            // After a leader change, the last entry is not a command.
+            // Repeat after a leader change, when the last log entry is not a command.
             MemberId next = cluster.follower();
             RaftCluster.await(next + " leads", () -> {
                 var _ = cluster.member(next)

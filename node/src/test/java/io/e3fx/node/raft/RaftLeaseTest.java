@@ -59,7 +59,7 @@ class RaftLeaseTest {
     }
 
     @Test
-    void leaseExpiresOnlyAfterRenewalsThroughFollowerStop() throws Exception {
+    void leaseRenewedThroughFollowerExpiresOnlyWhenRenewalsEnd() throws Exception {
         MemberId follower = cluster.follower();
         Duration ttl = Duration.ofSeconds(2);
         grant(follower, ttl);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaftLimitsTest {
     private static final long MIB = 1 << 20;
 
-    /** Every member must hold the same entries, regardless of its heap size. */
+    /** Every member must be able to store the largest entry, regardless of its heap size. */
     @ParameterizedTest
     @ValueSource(longs = {48, 64, 384, 1024, 8192})
     void largestEntryFitsLogCacheWithAnyHeap(long mebibytes) {

@@ -102,7 +102,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void replacesRemovedLeaderBeforeResponding() throws Exception {
+    void removedLeaderExitsAndAnotherMemberTakesOver() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId removed = cluster.leader();
             cluster.remove(removed, removed);
@@ -165,7 +165,7 @@ class RaftMembershipTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void addedMemberRestartsDuringItsRemoval(boolean leads) throws Exception {
+    void addedMemberCanRestartWhileBeingRemoved(boolean leads) throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.leader();
             MemberId joined = cluster.add(initialMember);
@@ -221,7 +221,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** After a restart no configuration is known to be committed. */
+    /** The member must campaign even though, after a restart, it does not know that any configuration is committed. */
     @Test
     void addedMemberCampaignsAfterRestartWithoutSnapshot() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {

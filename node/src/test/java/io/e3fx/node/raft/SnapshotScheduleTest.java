@@ -50,7 +50,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void isDueOnStopAfterFewChangesUnlessSnapshotIsLarge() {
+    void isDueOnStopAfterHundredChangesUnlessSnapshotIsLarge() {
         schedule.applied(99, 1_000);
         assertThat(schedule.isDueOnStop(0)).isFalse();
         schedule.applied(1, 0);

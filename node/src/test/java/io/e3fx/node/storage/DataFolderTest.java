@@ -168,7 +168,7 @@ class DataFolderTest {
     }
 
     @Test
-    void replacementMemberWithSameNameRestartsWithSameFlags() throws Exception {
+    void memberThatReusesInitialMemberNameKeepsItsIdOnRestart() throws Exception {
         Identity rejoined =
                 new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
         DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {

@@ -33,7 +33,7 @@ class IdentityTest {
     Path folder;
 
     @Test
-    void roundTrips() throws Exception {
+    void readsBackWrittenIdentity() throws Exception {
         A.write(file());
         assertThat(Identity.read(file())).contains(A);
     }

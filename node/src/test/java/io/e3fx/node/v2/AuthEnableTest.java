@@ -57,7 +57,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void failedDeleteInitializesAuthStoreButOtherErrorsDoNot() {
+    void rejectedDeleteInitializesAuthStoreUnlikeOtherRejectedChanges() {
         V2AuthRun first = V2AuthRun.untouched();
 
         first.apply(new V2AuthChange.Enable());

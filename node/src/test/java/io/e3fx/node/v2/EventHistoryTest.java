@@ -109,7 +109,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void refreshCountsTowardCapacityButNeverMatches() {
+    void refreshIsStoredInHistoryButNotReturnedToWatchers() {
         keys.set("/a", "1");
         keys.applies(store -> store.set(key("/a"), same(), in(5), NOW));
         V2Event third = keys.set("/a", "3");
@@ -152,7 +152,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void stringPrefixIsNotAncestor() {
+    void recursiveWatchIgnoresSiblingWithSamePrefix() {
         keys.set("/foobar", "1");
 
         assertThat(first("/foo", Depth.RECURSIVE)).isEmpty();

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@link Expiry} and the order of {@link ExpiringKey}. */
+/** Tests {@link Expiry} and the order of {@link ExpiringKey}. */
 class ExpiryTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00.250Z");
 

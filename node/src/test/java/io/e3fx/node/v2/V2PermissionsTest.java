@@ -60,7 +60,7 @@ class V2PermissionsTest {
     }
 
     @Test
-    void ignoresDepthForGuests() {
+    void guestAccessIgnoresRecursiveFlag() {
         V2Permissions permissions = new V2Permissions(TextList.of("/a"), TextList.ABSENT);
         Auth auth = Auth.of(Auth.Phase.ENABLED).with(new V2Role("guest", permissions));
 

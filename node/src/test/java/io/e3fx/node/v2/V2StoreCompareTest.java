@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compare-and-swap and compare-and-delete. */
+/** Tests compare-and-swap and compare-and-delete. */
 class V2StoreCompareTest {
     private final V2StoreRun keys = new V2StoreRun();
 
@@ -96,7 +96,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void causePreservesInvalidUtf8() {
+    void errorCausePreservesInvalidUtf8() {
         Bytes actual = bytes(0xe2, 0x82);
         keys.applies(store -> store.set(key("/a"), new Content.Value(actual), NEVER, NOW));
         Bytes given = bytes(0xf0, 0x9f, 0x98);

@@ -106,7 +106,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void expiresEarlierChildSeparately() {
+    void childThatExpiresBeforeItsDirectoryGetsOwnEvent() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1", in(4));
 

@@ -30,7 +30,7 @@ class V2StoreRefreshTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @Test
-    void setKeepsTheValueButMakesANewNode() {
+    void refreshBySetKeepsValueButCreatesNewNode() {
         keys.set("/a", "1", in(5));
 
         V2Event event = keys.applies(store -> store.set(key("/a"), same(), in(60), NOW));
@@ -117,9 +117,9 @@ class V2StoreRefreshTest {
                 .isEqualTo(error(COMPARE_FAILED, "[7 != 2]", 2));
     }
 
-    /** As in etcd 3.4, this is a normal create, because there is nothing to refresh. */
+    /** As in etcd 3.4, a create with {@code refresh=true} is a normal create, because there is nothing to refresh. */
     @Test
-    void createStoresEmptyValueAndNotifies() {
+    void createWithRefreshStoresEmptyValueAndNotifiesWatchers() {
         V2Event event = keys.applies(store -> store.create(key("/a"), same(), in(60), NOW));
 
         assertThat(event).isEqualTo(event(CREATE, expiring(file("/a", "", 1, 1), 60)));
@@ -128,7 +128,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void createInOrderStoresEmptyValueAndNotifies() {
+    void createInOrderWithRefreshStoresEmptyValueAndNotifiesWatchers() {
         V2Event event = keys.applies(store -> store.createInOrder(key("/q"), same(), in(60), NOW));
 
         assertThat(event).isEqualTo(event(CREATE, expiring(file("/q/00000000000000000001", "", 1, 1), 60)));

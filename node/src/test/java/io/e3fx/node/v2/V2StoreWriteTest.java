@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Set, create, update and delete of files. */
+/** Tests setting, creating, updating and deleting files. */
 class V2StoreWriteTest {
     private final V2StoreRun keys = new V2StoreRun();
 

@@ -40,7 +40,7 @@ class AuthStoreTest {
     }
 
     @Test
-    void revisionIncreasesOnlyOnChanges() {
+    void noOpChangeDoesNotIncreaseAuthRevision() {
         run.enabled();
         assertThat(run.auth().revision()).isEqualTo(3);
 

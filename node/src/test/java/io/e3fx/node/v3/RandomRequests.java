@@ -71,7 +71,6 @@ public final class RandomRequests {
         return new Compare(keys(), Compare.Result.EQUAL, target);
     }
 
-    /** Returns a random range. */
     public KeyRange keys() {
         return switch (random.nextInt(6)) {
             case 0 -> new KeyRange(key(), ByteString.of("\0"));

@@ -54,7 +54,7 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void acceptsRevisionZeroOnce() {
+    void compactionAtRevisionZeroSucceedsOnlyOnce() {
         run.done(new V3Request.Compact(0));
 
         assertThat(run.rejected(new V3Request.Compact(0))).isEqualTo(V3Rejection.COMPACTED);

@@ -59,7 +59,6 @@ class V3StoreModelTest {
                 .orElse(store.revision() + 1);
     }
 
-    /** No history remains after a full compaction and sweep. */
     @ParameterizedTest
     @MethodSource("seeds")
     void compactedAndSweptStoreHoldsOnlyLiveKeys(long seed) {

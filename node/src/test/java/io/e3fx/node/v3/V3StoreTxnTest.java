@@ -54,7 +54,7 @@ class V3StoreTxnTest {
 
     /** Covers the recorded case txn-put-then-range. */
     @Test
-    void readsSeeEarlierWritesAndTheirRevision() {
+    void rangeAfterPutSeesNewValueAndRevision() {
         run.done(put("a", "0"));
 
         V3Response.Txn txn =
@@ -102,7 +102,7 @@ class V3StoreTxnTest {
 
     /** Covers the recorded case txn-range-own-revision. */
     @Test
-    void cannotReadOwnPendingRevision() {
+    void transactionCannotReadAtRevisionItIsCreating() {
         assertThat(run.rejected(txn(put("a", "1"), range(key("a"), 2, 0, Sort.NONE))))
                 .isEqualTo(V3Rejection.FUTURE_REVISION);
     }
@@ -115,7 +115,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void rejectsDuplicateKeyEvenWithoutRequestCheck() {
+    void storeItselfRejectsTwoPutsOfSameKey() {
         assertThat(run.rejected(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Rejection.DUPLICATE_KEY);
     }
 

@@ -85,7 +85,7 @@ class V3StoreWriteTest {
     }
 
     @Test
-    void emptyDeleteDoesNotChangeRevision() {
+    void deleteThatMatchesNoKeyDoesNotChangeRevision() {
         run.done(put("b", "1"));
 
         assertThat(run.done(delete(range("a", "b"), Option.PREV_KV)))

@@ -151,7 +151,7 @@ final class AdminFaults {
                 return number;
             }
         } catch (NumberFormatException _) {
-            // Reported below.
+            // An invalid value is reported below.
         }
         throw new BadRequestException("%s must be a number from %d to %d".formatted(name, min, max));
     }

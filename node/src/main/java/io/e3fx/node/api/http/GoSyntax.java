@@ -35,8 +35,8 @@ public final class GoSyntax {
     }
 
     /**
-     * Returns the end offset of the first value at or after {@code from}, ignoring any text that follows. Like Go's
-     * streaming decoder, it reports truncated input with a different message than {@link #problem}.
+     * Returns the end offset of the first value at or after {@code from}, ignoring any text that follows. Truncated
+     * input is reported as "unexpected EOF", as by Go's streaming decoder and unlike {@link #problem}.
      */
     public static int end(byte[] text, int from) throws SyntaxException {
         GoSyntax syntax = new GoSyntax(text, from);

@@ -41,7 +41,8 @@ public record RequestParameters(List<Parameter> parameters) {
     /**
      * Parses the body and the query.
      *
-     * @throws MalformedException for the first error; a semicolon takes precedence over other errors in the same source
+     * @throws MalformedException for the first error; within the body or the query, an invalid semicolon separator is
+     *     reported before any other error
      */
     public static RequestParameters parse(byte[] body, byte[] query) throws MalformedException {
         List<Parameter> parameters = new ArrayList<>(4);

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
  *
  * @param pool runs long tasks
  * @param completions sends responses on behalf of threads that must not write to connections
- * @param events does the same for streaming responses, so that the two kinds do not delay each other
+ * @param events sends streaming responses, separately so that they and other responses do not delay each other
  * @param bodies the memory budget for request bodies
  * @param responses the memory budget for response buffers that clients have not read yet
  */

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks sequentially on a pool thread, on behalf of threads that must not run them. A batch of responses costs
- * only one thread handoff. Each request or watcher has at most one queued task, so the limits on requests and watchers
- * also bound the queue. Thread-safe.
+ * Runs tasks sequentially on a pool thread, on behalf of threads that must not write to connections. A batch of
+ * responses costs only one thread handoff. Each request or watcher has at most one queued task, so the limits on
+ * requests and watchers also bound the queue. Thread-safe.
  */
 public final class SerialExecutor implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);

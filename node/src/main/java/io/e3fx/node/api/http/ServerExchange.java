@@ -97,12 +97,10 @@ public final class ServerExchange {
         resources.pool().execute(() -> attempt(rest));
     }
 
-    /** Adds a response header. */
     public void addHeader(String name, String value) {
         headers().add(name, value);
     }
 
-    /** Adds a response header. */
     public void addHeader(String name, long value) {
         headers().add(name, value);
     }

@@ -60,7 +60,7 @@ public final class StreamingResponse {
         protected Action process() {
             Source pieces = source;
             if (!started || pieces == null) {
-                return Action.IDLE; // woken early; begin() will iterate again
+                return Action.IDLE; // The response has not started; begin() will iterate again.
             }
             if (finished) {
                 return Action.SUCCEEDED;
@@ -71,7 +71,7 @@ public final class StreamingResponse {
                 return Action.SCHEDULED;
             }
             if (!detectsDisconnect) {
-                detectsDisconnect = true; // Only after the headers are sent, or a half-closed client gets an error.
+                detectsDisconnect = true; // Start only after the headers, or a half-closed client gets an error.
                 detectDisconnect();
             }
             Optional<ServerExchange.Piece> next = pieces.next();

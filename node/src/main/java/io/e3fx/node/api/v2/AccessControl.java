@@ -74,7 +74,10 @@ final class AccessControl {
         }
     }
 
-    /** Like {@link #requireClusterRoot}, but requires a name and password, and so denies everyone while no API has auth enabled. */
+    /**
+     * Like {@link #requireClusterRoot}, but the caller must send a name and password. Every caller is denied while
+     * neither API has auth enabled.
+     */
     void requireRootUser(ServerExchange exchange, Runnable granted) {
         State state = consensus.applied().state();
         boolean hasPassword = BasicCredentials.of(exchange) instanceof BasicCredentials.Basic;

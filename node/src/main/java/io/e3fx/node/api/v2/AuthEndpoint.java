@@ -98,7 +98,7 @@ final class AuthEndpoint {
         }
     }
 
-    /** Runs {@code granted} if the caller is root. Changes require root even if only v3 has auth enabled. */
+    /** Runs {@code granted} if the caller is root. While only v3 has auth enabled, changes require a v3 root user. */
     private void asRoot(ServerExchange exchange, Runnable granted) {
         Runnable next = () -> {
             V2Headers.addClusterId(exchange, context.clusterId());

@@ -45,7 +45,7 @@ final class KeyParameters {
         prevIndex = index(form, "prevIndex");
         waitIndex = index(form, "waitIndex");
         recursive = flag(form, "recursive");
-        flag(form, "sorted"); // only validated: listings are always sorted
+        flag(form, "sorted"); // The value is only validated, because listings are always sorted.
         wait = flag(form, "wait");
         dir = flag(form, "dir");
         quorum = flag(form, "quorum");
@@ -181,7 +181,7 @@ final class KeyParameters {
         try {
             return OptionalLong.of(Long.parseUnsignedLong(text.toString()));
         } catch (NumberFormatException _) {
-            return OptionalLong.empty(); // empty, or above 2^64-1
+            return OptionalLong.empty(); // The text is empty, or the number exceeds 2^64-1.
         }
     }
 

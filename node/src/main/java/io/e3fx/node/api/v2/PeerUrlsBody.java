@@ -19,7 +19,7 @@ final class PeerUrlsBody {
     private static final String NAME = "peerURLs";
     private static final String STRUCT = "struct { PeerURLs []string \"json:\\\"peerURLs\\\"\" }";
 
-    /** A colon in the first segment, but no scheme before it: {@code 127.0.0.1:2380}. */
+    /** Matches a URL that has a colon in its first segment but no scheme, such as {@code 127.0.0.1:2380}. */
     private static final Pattern WITHOUT_SCHEME = Pattern.compile("(?s)(?![A-Za-z][A-Za-z0-9+.-]*:)[^:/?#]*:.*");
 
     private final JsonParser json;
@@ -57,9 +57,7 @@ final class PeerUrlsBody {
         return texts.stream().map(MemberUrl::new).toList();
     }
 
-    /**
-     * Returns the error that Go's URL parser reports for a URL without a scheme, before it validates the components.
-     */
+    /** Returns Go's parse error for a URL with a colon but no scheme. This error precedes all other URL errors. */
     private static Optional<String> unparsable(String text) {
         if (!WITHOUT_SCHEME.matcher(text).matches()) {
             return Optional.empty();

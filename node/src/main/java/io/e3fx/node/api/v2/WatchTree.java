@@ -117,7 +117,7 @@ final class WatchTree {
             branch.below.values().forEach(open::push);
             for (V2Watcher watcher : branch.watches) {
                 if (!applied.removedDescendant(watcher.key())) {
-                    break; // all watchers of a branch have the same key
+                    break; // The other watchers of this branch have the same key, so skip them too.
                 }
                 action.accept(watcher);
             }

@@ -8,8 +8,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Identifies the caller by token, or else by client certificate. Callers are anonymous while auth is disabled.
- * Thread-safe.
+ * Identifies the caller by token, or by client certificate if there is no token. Callers are anonymous while auth is
+ * disabled. Thread-safe.
  */
 record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
     /** The caller; empty when the token is invalid. */

@@ -34,7 +34,8 @@ final class EventReader {
     static final int MAX_EVENTS = 4096;
 
     /**
-     * Events above this size are not pre-encoded, because they consist mostly of values, which encoding merely copies.
+     * The size up to which events are encoded once for all watchers. Larger events would gain little, because encoding
+     * them mostly copies their values.
      */
     private static final int MAX_ENCODED_BYTES = 4096;
 

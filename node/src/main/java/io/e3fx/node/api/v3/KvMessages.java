@@ -107,7 +107,7 @@ final class KvMessages {
             case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
             case UNRECOGNIZED -> Compare.Result.UNKNOWN;
         };
-        // If the operand was set for a different target, the getter returns 0.
+        // If the request's operand does not match its target, the getters below return 0 or an empty value.
         Compare.Target target = switch (message.getTarget()) {
             case VERSION -> new Compare.Version(message.getVersion());
             case CREATE -> new Compare.Create(message.getCreateRevision());

@@ -104,7 +104,7 @@ final class KvService {
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (!KvMessages.isComplete(message)) {
-            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // recorded case txn-empty-op
+            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // As in recorded case txn-empty-op.
             return;
         }
         V3Request.Txn request = KvMessages.txn(message);
@@ -113,15 +113,14 @@ final class KvService {
         if (!ops.stream().allMatch(RequestOp::hasRequestRange)) {
             propose(call, request, responder, KvMessages::txn);
         } else if (isWellFormed(request, responder)) {
-            // A transaction with only comparisons is linearizable, since it has no operation that requests a
-            // serializable read.
+            // A transaction is serializable only if it has at least one range and all its ranges are serializable.
             boolean isSerializable = !ops.isEmpty()
                     && ops.stream().allMatch(op -> op.getRequestRange().getSerializable());
             readOnlyTxn(call, request, consistency(isSerializable), responder);
         }
     }
 
-    /** Bypasses the Raft log, as in etcd. */
+    /** Executes a read-only transaction without a Raft log entry, as etcd does. */
     private void readOnlyTxn(
             Call call, V3Request.Txn request, ServiceContext.Consistency consistency, Responder<Message> responder) {
         context.read(call, consistency, RequiredPermission.of(request), responder, onPool(call, responder, applied -> {

@@ -27,7 +27,7 @@ record LearnerRestriction(ServedMember member) {
             stream.receivedAll();
             return stream;
         });
-        // A stream is rejected without waiting for a request.
+        // A restricted streaming method is rejected at once, without waiting for its first request.
         boolean dependsOnRequest = method.isUnary() || isSupported(method.emptyRequest());
         return method.openedBy(call -> {
             if (!member.isLearner()) {

@@ -108,7 +108,7 @@ final class LeaseService {
                 responder,
                 () -> times.remaining(message.getID()),
                 left ->
-                        // This member may lag behind the leader that supplied the TTL.
+                        // Read linearizably, because this member may lag behind the leader that supplied the TTL.
                         context.read(
                                 call,
                                 ServiceContext.Consistency.LINEARIZABLE,

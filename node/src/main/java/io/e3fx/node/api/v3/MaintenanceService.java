@@ -121,8 +121,8 @@ final class MaintenanceService {
     }
 
     /**
-     * Responds once the memory of compacted versions has been freed. Unlike etcd, this store also frees it without this
-     * call.
+     * Responds once the memory of compacted versions has been freed. Unlike etcd, this store frees that memory
+     * automatically, even if no client asks for defragmentation.
      */
     private void defragment(Call call, Responder<DefragmentResponse> responder) {
         asClusterRoot(

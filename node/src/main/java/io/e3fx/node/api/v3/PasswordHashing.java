@@ -108,7 +108,7 @@ final class PasswordHashing {
                 });
     }
 
-    /** The token records the auth revision at which the password was read, so any later auth change invalidates it. */
+    /** Issues a JWT with the auth revision at which the password was read. Any later auth change invalidates it. */
     private void issue(JsonWebTokens jwt, String user, Applied applied, Responder<AuthenticateResponse> responder) {
         var claims = new JsonWebTokens.Claims(user, applied.state().v3Auth().revision());
         jwt.issue(claims, context.callers().clock().instant())

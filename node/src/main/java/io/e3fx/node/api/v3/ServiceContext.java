@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcrypt bcrypt) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceContext.class);
 
-    /** Half of the CPUs, so that a flood of wrong passwords leaves the rest for other requests. */
+    /** Password checks get half of the CPUs, so that a flood of wrong passwords cannot starve other requests. */
     private static final int MAX_PASSWORD_THREADS =
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -232,7 +232,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
 
     /**
      * Wraps a responder to delay its response until this member has freed all compacted history. Each applied log entry
-     * frees a part.
+     * frees part of that history.
      */
     <M> Responder<M> afterSweep(Responder<M> responder) {
         return new Responder<>() {

@@ -29,7 +29,7 @@ final class SnapshotSender implements ResponseStream<SnapshotResponse>, Responde
     private final Call call;
     private final AtomicReference<Next<SnapshotResponse>> ready = new AtomicReference<>(new Next.Nothing<>());
 
-    /** A soft reference, because a client that stops reading would otherwise keep an old state in memory. */
+    /** The stream is softly referenced, so that a client that stops reading cannot keep an old state in memory. */
     private SoftReference<@Nullable SnapshotStream> stream = new SoftReference<>(null);
 
     private long remainingBytes;

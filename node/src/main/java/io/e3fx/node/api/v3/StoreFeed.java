@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 public final class StoreFeed implements StateListener {
-    /** Bounds memory use: each watcher takes a few hundred bytes. */
+    /** The watcher limit, which bounds memory use. Each watcher takes a few hundred bytes. */
     static final int MAX_WATCHERS = 100_000;
 
     private final Readiness store;

@@ -138,7 +138,7 @@ final class Watcher {
      * @param store supplies the latest state
      */
     Update read(long announced, Supplier<Keyspace> store) {
-        // Reset the unread field before getting the state, so that a change missing from that state is announced again.
+        // Reset unread before getting the state. A change that is too new for that state then sets unread again.
         long from = Math.max(next, unread.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {

@@ -79,8 +79,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private OptionalLong progressRequestedAt = OptionalLong.empty();
 
     /**
-     * The number of watchers to serve before checking again whether all watchers have reached the revision of the
-     * progress request.
+     * While a progress request is pending, the number of watchers to serve before the next check of whether all
+     * watchers have caught up.
      */
     private int watchersUntilCheck;
 
@@ -249,7 +249,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     /** Returns the revision up to which all watchers have sent their events. */
     private long seenByAll() {
-        // Read this first: every watcher has already been notified of its changes up to this revision.
+        // Read the feed's revision first, so that the watchers read below already know of all changes up to it.
         long announced = feed.revision();
         return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
     }

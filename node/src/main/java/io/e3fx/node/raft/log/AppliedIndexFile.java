@@ -32,7 +32,7 @@ public final class AppliedIndexFile implements Closeable {
     private OptionalLong raftIndex = OptionalLong.empty();
     private boolean isWritable = true;
 
-    /** A RandomAccessFile, because an interrupt would close a FileChannel. */
+    /** This is a RandomAccessFile because an interrupt would close a FileChannel. */
     private @Nullable RandomAccessFile file;
 
     /**

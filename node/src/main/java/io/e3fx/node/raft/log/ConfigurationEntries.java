@@ -60,8 +60,8 @@ final class ConfigurationEntries {
     }
 
     /**
-     * Returns the request with only its first entry, left uncommitted: Ratis would reject a committed entry when it is
-     * resent with the others.
+     * Returns a copy of the request that has only the first entry and does not commit it. That entry is sent again with
+     * the others, and Ratis would reject it if it were already committed.
      */
     static AppendEntriesRequestProto firstOf(AppendEntriesRequestProto request) {
         LogEntryProto first = request.getEntries(0);

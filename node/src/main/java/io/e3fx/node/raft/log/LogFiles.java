@@ -127,8 +127,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Deletes a log that ends before the snapshot, and returns whether it did. A crash leaves such a log after a leader's
-     * snapshot was installed; Ratis would continue in the open file and reject the gap.
+     * Deletes a log that ends before the snapshot, and returns whether it did. A crash just after installing a leader's
+     * snapshot leaves such a log. Ratis would append to its open segment and then reject the gap in indexes.
      */
     boolean deleteIfSuperseded(long snapshotIndex) throws IOException {
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {

@@ -56,7 +56,7 @@ public final class LogRecovery {
                     : Optional.empty();
         }
         long applied = appliedIndex.getAsLong();
-        // A snapshot after the applied index may have come from a leader and replaced the whole log.
+        // Entries are not lost if the snapshot is newer than the applied index: a leader's snapshot replaces the log.
         if (applied <= lastIndex || applied < snapshotIndex) {
             return Optional.empty();
         }

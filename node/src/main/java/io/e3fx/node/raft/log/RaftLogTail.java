@@ -148,7 +148,7 @@ final class RaftLogTail {
         while (position < end) {
             OptionalLong length = lengthAt(position);
             if (length.isEmpty()) {
-                // Even the length prefix is invalid. Corruption, unlike a torn write, would be followed by more data.
+                // The length prefix is invalid. The record is torn if the data ends here or has a zeroed sector.
                 return content.stoppedAt(position, end - position < MAX_LENGTH_BYTES || hasHole(position));
             }
             long checksumAt = position + length.getAsLong();

@@ -98,9 +98,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Waits until the log and this member's own vote are durable, before it campaigns. A leader counts itself toward
-     * the quorum by its flush index, which is too high while a truncation is pending. The wait is aborted when the
-     * candidacy ends, because Ratis then holds the lock while waiting for this call.
+     * Waits until the log and this member's own vote are durable, before the member campaigns. While a truncation is
+     * pending the flush index is too high, so a new leader would count its unsynced entries toward the quorum. The wait
+     * ends with the candidacy, because Ratis then holds the lock until this call returns.
      *
      * @throws IOException if this member must not request votes
      */
@@ -174,8 +174,8 @@ public final class SerialFollower extends ForwardingServer {
             return super.appendEntriesAsync(rest);
         }
         CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
-        // If the second request adds no entry, leave it uncommitted too. Ratis would otherwise commit without waiting
-        // for the truncation.
+        // If there is only one entry, the second request must not commit it either. That request adds nothing to the
+        // log, so Ratis would commit without waiting for the truncation.
         AppendEntriesRequestProto again = rest.getEntriesCount() == 1 ? ConfigurationEntries.firstOf(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
@@ -213,9 +213,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Raises the next index in a rejection to just after the follower's commit index, since the leader has all
-     * committed entries (Raft paper, section 5.4). If the log starts after a snapshot, Ratis asks for an earlier entry;
-     * the leader then keeps backtracking with heartbeats and never sends the entry that would reveal the snapshot.
+     * Makes a rejection ask only for entries after the follower's commit index. This is safe because the leader has all
+     * committed entries (Raft paper, section 5.4). If the log starts after a snapshot, Ratis would ask for an earlier
+     * entry. The leader would then backtrack forever and never learn of the snapshot.
      */
     private static AppendEntriesReplyProto withNextIndex(AppendEntriesReplyProto reply) {
         return reply.getResult() == AppendResult.INCONSISTENCY && reply.getNextIndex() <= reply.getFollowerCommit()

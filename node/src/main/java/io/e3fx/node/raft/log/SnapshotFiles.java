@@ -65,7 +65,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         for (Path ours : aside) {
             restoreFrom(ours);
         }
-        newest(); // Syncs the snapshot, which the previous run may not have done.
+        newest(); // This call syncs the newest snapshot, which the previous run may not have done.
         for (Path ours : aside) {
             Folders.delete(ours);
         }

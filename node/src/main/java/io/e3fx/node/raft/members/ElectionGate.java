@@ -54,7 +54,7 @@ final class ElectionGate {
         return position == Position.CLOSED;
     }
 
-    /** Records that elections were paused in Ratis by other means. */
+    /** Records that {@link FollowerRole} has paused elections in Ratis. */
     void markClosed() {
         position = Position.CLOSED;
         isRatisUpdated = true;

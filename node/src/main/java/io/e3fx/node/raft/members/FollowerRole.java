@@ -23,7 +23,7 @@ final class FollowerRole {
      * @return whether the role was changed, in which case elections are paused
      */
     static boolean assume(RaftServer.Division division) {
-        // The lock under which Ratis changes roles.
+        // Ratis holds the division's lock whenever it changes roles.
         synchronized (division) {
             boolean isListener = division.getInfo().isListener();
             if (!isListener && division.getInfo().getLifeCycleState() != LifeCycle.State.STARTING) {

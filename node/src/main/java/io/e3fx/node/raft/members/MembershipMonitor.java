@@ -133,8 +133,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Creates the wait before the first election. Only followers count, because no member should campaign while there
-     * is a leader.
+     * Creates the check that delays the first election until enough peers have responded. A peer that is the leader
+     * does not count, because no member should campaign while there is a leader.
      */
     private StartupQuorum startupQuorum(RaftSettings.Timing timing) {
         return new StartupQuorum(
@@ -178,7 +178,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .map(all -> all.isDone(parts.known().newest().voters()))
                 .orElse(true);
         if (!mayVote() || !isComplete) {
-            // Do not delay a candidacy that has ended: Ratis is blocked on this result.
+            // Defer only while this member is still a candidate, because Ratis blocks until the request returns.
             return startupQuorum.isPresent() && parts.control().isCandidate()
                     ? VoteRequests.Eligibility.DEFERRED
                     : VoteRequests.Eligibility.DENIED;
@@ -303,7 +303,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return self.member();
     }
 
-    /** Refreshes the info first, because a new member may start as soon as its addition is acknowledged. */
+    /** Returns up-to-date cluster info, because a new member may ask as soon as its addition is acknowledged. */
     @Override
     public ClusterInfo known() {
         parts.known().learn(parts.consensus().applied());
@@ -375,7 +375,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         Verdict verdict = verdict(parts.known(), handshake);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
         if (!votes.leads()) {
-            // A promotion needs the current progress, not that of the last tick.
+            // Report the current applied index, not that of the last tick, because a learner's promotion depends on it.
             votes = votes.withRaftIndex(parts.consensus().applied().raftIndex());
         }
         return new View(
@@ -383,7 +383,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.data(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // A removed member may only trust a leader that has applied the removal.
+                // A removed member trusts only a leader, so claim to lead only if the votes reflect the removal.
                 isBehind ? votes.asFollower() : votes);
     }
 
@@ -405,7 +405,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return Optional.of("member " + sender + " was removed");
         }
         if (isOnlyVoter()) {
-            // After --force-new-cluster, the old cluster may have members unknown to this one.
+            // Reject all senders: after --force-new-cluster, unknown members of the old cluster may still call.
             return Optional.of("this member is the only voter");
         }
         if (isAdmitted || (mayVote() && handshakes.isAcceptedBy(sender))) {
@@ -413,9 +413,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         boolean isKnown = parts.known().membership().member(sender).isPresent();
         if (!isKnown && self.entry() == RaftSettings.Entry.JOINED) {
-            return Optional.empty(); // This member's data directory was checked when it joined.
+            return Optional.empty(); // Accept, because this member's data directory was checked when it joined.
         }
-        // A member with an unregistered data directory may have lost its votes.
+        // This member's data directory is unregistered, so it may have lost its votes. Require a handshake first.
         var _ = handshakes.receivedFrom(sender);
         return Optional.of("the peer handshake is not complete yet");
     }

@@ -78,7 +78,7 @@ final class MembershipRequests implements MembershipChanges {
     public CompletableFuture<Optional<Membership.Problem>> request(Command.MemberChange change) {
         long deadline = nanoTime.getAsLong() + rules.request().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
-        // A member that has just stopped must not count as connected.
+        // Probe the peers before a health check, so that a member that has just stopped does not count as connected.
         boolean isChecked =
                 change instanceof Command.PromoteMember || (isStrict && !(change instanceof Command.MoveMember));
         CompletableFuture<Void> requested = isChecked
@@ -96,7 +96,7 @@ final class MembershipRequests implements MembershipChanges {
             }
         }
         if (change instanceof Command.AddLearner add && add.needsFormatThree()) {
-            // A request that is rejected must not raise the format.
+            // Validate before proposing, because even a rejected command would upgrade the data format.
             if (membership.addLearner(add.member(), add.peerUrls(), add.maxLearners())
                     instanceof Membership.Change.Rejected(var problem)) {
                 return CompletableFuture.completedFuture(Optional.of(problem));
@@ -178,7 +178,7 @@ final class MembershipRequests implements MembershipChanges {
             return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
         if (!member.equals(self) && !isConnected(member)) {
-            return Optional.empty(); // An unreachable member is not part of the active quorum.
+            return Optional.empty(); // Removing an unreachable member cannot endanger the quorum.
         }
         return connected(membership) - 1 >= quorum(membership.voters().size() - 1)
                 ? Optional.empty()

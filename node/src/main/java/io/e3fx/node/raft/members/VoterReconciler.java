@@ -214,7 +214,7 @@ final class VoterReconciler {
     }
 
     private void addNext(VoterConfiguration configuration, Membership membership) {
-        // A member that keeps failing must not starve the others.
+        // Try the previous candidate last, so that a member that keeps failing does not starve the others.
         List<ClusterMember> inTurn = membership.members().stream()
                 .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
                 .toList();

@@ -22,7 +22,7 @@ final class CommitNotifications {
     }
 
     /**
-     * Samples the commit index; the previously sampled index must now be sent.
+     * Records the current commit index, and makes the index from the previous call due for sending.
      *
      * @return whether the index has advanced, in which case it must be sampled again
      */

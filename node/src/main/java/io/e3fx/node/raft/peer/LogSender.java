@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates the log to one follower while this member is the leader. A thread sends pending updates itself after it
- * appends an entry, receives a response that frees an in-flight slot, or applies committed entries. Ratis's appender
- * thread sends heartbeats and snapshots. Thread-safe.
+ * Replicates the log to one follower while this member is the leader. Updates are sent by the thread that made them
+ * possible, by appending an entry, receiving a response or applying committed entries. Ratis's appender thread sends
+ * heartbeats and snapshots. Thread-safe.
  */
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
@@ -212,7 +212,7 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** The same as in the base class, but with the configured interval instead of half the shortest election timeout. */
+    /** Uses the configured heartbeat interval, whereas the base class uses half the shortest election timeout. */
     @Override
     public long getHeartbeatWaitTimeMs() {
         long ratisWaitMs = super.getHeartbeatWaitTimeMs();
@@ -247,7 +247,7 @@ final class LogSender extends LogAppenderBase {
             wake();
             return null;
         }
-        // If a request is in flight, its response triggers another check.
+        // Send no separate commit message while a request is in flight. Its response triggers this check again.
         boolean isCommitDue = inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
@@ -320,7 +320,7 @@ final class LogSender extends LogAppenderBase {
             inFlight.remove(sent);
             isLogMatched |= sent.round == round;
         }
-        // Update directly; Ratis's LeaderState would wake all senders.
+        // Update the follower directly, because going through Ratis's LeaderState would wake all senders.
         getFollower().updateCommitIndex(reply.getFollowerCommit());
         if (getFollower().updateMatchIndex(reply.getMatchIndex())) {
             getFollower().updateNextIndex(reply.getMatchIndex() + 1);

@@ -199,7 +199,7 @@ public final class PeerCallHandler implements PeerServer.Service {
             throw rejected("the batch exceeds " + maxBatchBytes + " bytes");
         }
         try {
-            // An invalid batch in the log would crash every member, on every restart.
+            // Validate the batch, because an invalid log entry would crash every member on every restart.
             var _ = BatchCodec.decode(batch);
         } catch (RuntimeException e) {
             throw rejected("invalid batch for this protocol version");

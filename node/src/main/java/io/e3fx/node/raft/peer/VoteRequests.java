@@ -64,7 +64,7 @@ public final class VoteRequests {
         first.onCampaign();
         awaitEligibility();
         preparation.prepare(request);
-        // Other initial members may not be allowed to vote yet, and giving up would cost an election timeout.
+        // Retry during bootstrap: the peer may be allowed to vote soon, and giving up costs an election timeout.
         long end = System.nanoTime() + first.electionTimeout().toNanos();
         while (true) {
             try {

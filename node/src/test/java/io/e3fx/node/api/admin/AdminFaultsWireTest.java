@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code /e3fx/v1/admin/faults} and {@code .../clock}. */
+/** Tests {@code /e3fx/v1/admin/faults} and {@code /e3fx/v1/admin/clock}. */
 final class AdminFaultsWireTest extends WireTest {
     private static final String FAULTS = "/e3fx/v1/admin/faults";
     private static final String CLOCK = "/e3fx/v1/admin/clock";

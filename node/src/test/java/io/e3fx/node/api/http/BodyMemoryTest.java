@@ -72,7 +72,7 @@ final class BodyMemoryTest {
     }
 
     @Test
-    void reservesAndReleasesExactBudget() {
+    void wholeBudgetCanBeReservedButNotOneByteMore() {
         BodyMemory memory = new BodyMemory(10);
         assertThat(memory.tryReserve(10)).isTrue();
         assertThat(memory.tryReserve(1)).isFalse();
@@ -90,8 +90,8 @@ final class BodyMemoryTest {
     }
 
     /**
-     * Occupies the budget with half a body and returns the rejection of a probe request. Retries, because the probe may
-     * arrive first and cause the half body to be rejected instead.
+     * Uses up the memory budget with an unfinished request, and returns the rejection of a second request. Retries,
+     * because the second request may get the memory first.
      */
     private Response occupyBudget() throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();

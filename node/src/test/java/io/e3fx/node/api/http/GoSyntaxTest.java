@@ -59,7 +59,7 @@ class GoSyntaxTest {
 
     @ParameterizedTest
     @CsvSource({"0, \\x00", "27, \\x1b", "127, \\x7f", "128, \\u0080", "160, \\u00a0", "173, \\u00ad", "195, \u00c3"})
-    void reportsBytesAsCodePoints(int octet, String named) {
+    void errorMessageShowsInvalidByteAsCodePoint(int octet, String named) {
         assertProblem(String.valueOf((char) octet), "invalid character '" + named + "' looking for beginning of value");
     }
 

@@ -38,7 +38,7 @@ final class UnreadBodyTest extends WireTest {
     }
 
     @Test
-    void largeResponseWaitsForBody() throws IOException {
+    void largeResponseIsSentOnlyAfterRequestBodyArrives() throws IOException {
         String value = "x".repeat(100_000);
         client.sendForm("PUT", "/v2/keys/a?noValueOnSuccess=true", "value=" + value)
                 .response();

@@ -7,7 +7,7 @@ import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** {@code /metrics} and {@code /debug/vars} (recorded cases metrics, debug-vars). */
+/** Tests {@code /metrics} and {@code /debug/vars} (recorded cases metrics, debug-vars). */
 final class MetricsWireTest extends WireTest {
     @Test
     void usesPrometheusTextFormat() throws IOException {
@@ -60,7 +60,7 @@ final class MetricsWireTest extends WireTest {
     }
 
     @Test
-    void watchesAreCountedAndNotTimed() throws IOException {
+    void countsWatchRequestsWithoutRecordingLatency() throws IOException {
         client.send("PUT", "/v2/keys/a?value=1").response();
         get("/v2/keys/a?wait=true&waitIndex=1");
         assertThat(get("/metrics").body())

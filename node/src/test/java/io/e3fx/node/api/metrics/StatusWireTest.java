@@ -106,7 +106,7 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
-    void returnsLeaderAsMember() throws IOException {
+    void leaderEndpointReturnsLeaderDetails() throws IOException {
         assertThat(get("/v2/members/leader").body()).isEqualTo(MEMBER + "\n");
     }
 

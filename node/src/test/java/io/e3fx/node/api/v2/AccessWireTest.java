@@ -113,7 +113,7 @@ final class AccessWireTest {
     }
 
     @Test
-    void deniedKeyRequestReturnsError110WithClusterIdButNoState() throws IOException {
+    void deniedKeyRequestReturnsError110WithoutRaftHeaders() throws IOException {
         Response response = send("GET", "/v2/keys/x", "");
 
         assertThat(response.body()).isEqualTo(UNAUTHORIZED);

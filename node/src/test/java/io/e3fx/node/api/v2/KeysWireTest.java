@@ -245,7 +245,7 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void quorumTakesPrecedenceOverWait() throws IOException {
+    void quorumReadIgnoresWaitParameter() throws IOException {
         assertThat(client.send("GET", "/v2/keys?quorum=true&wait=true")
                         .response()
                         .body())

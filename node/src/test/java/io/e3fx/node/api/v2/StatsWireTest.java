@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** {@code /v2/stats} (recorded cases stats-self, stats-store, cluster-stats-leader). */
+/** Tests {@code /v2/stats} (recorded cases stats-self, stats-store, cluster-stats-leader). */
 final class StatsWireTest extends WireTest {
     @Test
     void selfStatsMatchEtcdFieldOrder() throws IOException {

@@ -56,7 +56,7 @@ class VerifiedPasswordsTest {
     }
 
     @Test
-    void eachProcessUsesDifferentKey() {
+    void eachCacheUsesDifferentHmacKey() {
         VerifiedPasswords other = new VerifiedPasswords(2, new SecureRandom());
         V2User user = user("a", 1);
 

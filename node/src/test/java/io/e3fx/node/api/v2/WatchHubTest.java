@@ -177,7 +177,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void skipsEventsBeforeFutureIndex() {
+    void watcherWithFutureWaitIndexSkipsEarlierEvents() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 3, Span.ONCE);
         V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // 2^64-1
 
@@ -232,7 +232,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void burstInOneEntryDoesNotCancelCaughtUpWatcher() {
+    void manyEventsInOneLogEntryDoNotCancelWatcher() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         setAtOnce(LIMITS.burstEvents());

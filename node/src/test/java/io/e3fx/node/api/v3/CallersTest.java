@@ -111,7 +111,7 @@ class CallersTest {
     }
 
     @Test
-    void detectsTokenFromUnappliedLogEntry() {
+    void detectsTokenIssuedAfterLastAppliedIndex() {
         assertThat(List.of("t.8", "x.9223372036854775807")).allMatch(this::isAhead);
         assertThat(List.of("t.7", "", "t", ".", "t.", "t.x", "t.9223372036854775808"))
                 .noneMatch(this::isAhead);

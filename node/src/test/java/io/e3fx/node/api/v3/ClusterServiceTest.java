@@ -116,7 +116,7 @@ class ClusterServiceTest {
     }
 
     @Test
-    void rejectsQuorumLosingChangeWithEtcdMessage() {
+    void reportsUnhealthyClusterAsUnavailableWithEtcdMessage() {
         methods.consensus.failWith(new NotCommittedException("etcdserver: unhealthy cluster"));
 
         assertThat(methods.rejection(ADD, add("http://h:1")))

@@ -114,7 +114,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void allErrorsHaveTheSameStatus() throws Exception {
+    void lockAndElectionErrorsHaveStatusUnknown() throws Exception {
         assertUnknown(lock(5).end(), "etcdserver: requested lease not found");
         assertUnknown(leader().end(), "election: no leader");
         assertUnknown(proclaim(ProclaimRequest.getDefaultInstance()).end(), "\"leader\" field must be provided");
@@ -205,7 +205,7 @@ class LockQueueWireTest {
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(1_000_000); // Bounded by the test's timeout.
+            LockSupport.parkNanos(1_000_000); // The test's timeout ends this loop if the condition never holds.
         }
     }
 }

@@ -25,7 +25,7 @@ class MaintenanceWireTest extends WireTest {
     }
 
     @Test
-    void fullStoreRejectsOnlyV3Writes() throws IOException {
+    void noSpaceAlarmBlocksV3WritesButNotV2Writes() throws IOException {
         post("maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"1\"}");
 
         Response rejected = post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");

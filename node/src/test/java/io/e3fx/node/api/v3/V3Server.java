@@ -70,7 +70,6 @@ final class V3Server implements AutoCloseable {
         return new V3Server(0, System::nanoTime, watching);
     }
 
-    /** Starts a call. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
             String method, MethodType type, Q request, R emptyResponse) {
         return call(method, type, request, emptyResponse, Map.of());

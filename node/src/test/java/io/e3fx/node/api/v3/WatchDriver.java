@@ -62,7 +62,6 @@ final class WatchDriver implements Call {
         wakeUps.release();
     }
 
-    /** Creates a watcher. */
     WatchResponse create(WatchCreateRequest.Builder request) {
         return exchange(creation(request));
     }

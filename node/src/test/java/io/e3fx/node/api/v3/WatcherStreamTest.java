@@ -60,7 +60,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void batchesPastEventsBeforeNewOnes() {
+    void sendsPastEventsInOneResponseAndNewEventsPerRevision() {
         store.apply(putting("a", "1"), putting("a", "2"), putting("b", "1"));
         assertCreated(key("a").setStartRevision(2), "0@4 created");
         assertResponses("0@4 a=1 a=2");
@@ -169,7 +169,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void emptyKeyMeansLowestKey() {
+    void emptyWatchKeyIsTreatedAsZeroByte() {
         assertCreated(key(""), "0@1 created");
         assertCreated(range("", "\0"), "1@1 created");
         assertCreated(range("b", "\0"), "2@1 created");
@@ -274,7 +274,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void watchersResumeByRevisionAfterSnapshotInstall() {
+    void watchersResumeFromTheirRevisionAfterSnapshotIsInstalled() {
         assertCreated(key("a"), "0@1 created");
         store.put("a", "1");
         assertResponses("0@2 a=1");

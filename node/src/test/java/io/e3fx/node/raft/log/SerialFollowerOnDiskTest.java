@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends entries to a real member's log, acting as its leader. */
 @Timeout(60)
 class SerialFollowerOnDiskTest {
-    /** The leader resends the rejected entries, followed by newer ones. */
+    /** Sends each entry again, alone and with a newer entry, as a leader does after a rejection. */
     @Test
     void acknowledgesOnlySyncedEntries(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {

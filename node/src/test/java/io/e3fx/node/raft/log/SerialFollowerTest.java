@@ -182,9 +182,7 @@ class SerialFollowerTest {
         candidate.prepareElection(voteRequest.toBuilder().setPreVote(true).build());
     }
 
-    /**
-     * When a candidate learns of a leader, the thread that appends the leader's entries waits for the candidacy to end.
-     */
+    /** The wait must end, because the thread that appends a new leader's entries waits for the candidacy to end. */
     @Test
     void stopsWaitingForSyncWhenCandidacyEnds() throws Exception {
         inFlight();

@@ -48,7 +48,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void roundTrips() throws Exception {
+    void readsBackWrittenSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(3, 17));
         assertThat(files.readNewest(HEAP)).contains(at(3, 17));
@@ -187,7 +187,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void writeFailsWhileLeaderSnapshotIsInstalled() throws Exception {
+    void writeFailsWhileLeaderSnapshotIsBeingInstalled() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         Path unfinished = files.getTmpDir().toPath();
         Files.move(folder, aside("20260101-000000_000"));

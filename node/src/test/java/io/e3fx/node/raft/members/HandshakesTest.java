@@ -154,7 +154,7 @@ class HandshakesTest {
     }
 
     @Test
-    void measuresConnectionAgeFromFirstResponseAfterFailure() {
+    void failedHandshakeResetsConnectedDuration() {
         tick();
         assertThat(handshakes.isConnectedFor(OTHER, Duration.ZERO)).isFalse();
         respondToAll(Verdict.WELCOME);

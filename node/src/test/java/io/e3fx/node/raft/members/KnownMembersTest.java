@@ -47,7 +47,7 @@ class KnownMembersTest {
     }
 
     @Test
-    void registeredDirectoryIdTakesPrecedence() throws IOException {
+    void registeredDirectoryIdOverridesIdFromHandshake() throws IOException {
         KnownMembers known = known();
         known.recordDataId(A, FIRST);
         State state = State.initial(INITIAL_MEMBERS.membership())

@@ -44,7 +44,7 @@ class StartupQuorumTest {
         assertThat(startupQuorum.isDone(THREE)).isTrue();
     }
 
-    /** After a restart, a member's voter list may be stale. */
+    /** The wait is limited because, after a restart, the member may be waiting for peers that are no longer voters. */
     @Test
     void stopsWaitingAfterMaxTimeout() {
         nanos += 29;

@@ -206,7 +206,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void appendsEntrySoRatisSeesNewMemberProgress() {
+    void appendsExtraLogEntryIfAddingVoterIsSlow() {
         letDVote();
         nanos += 11;
         tick();
@@ -241,7 +241,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void dropsStepAfterLosingLeadership() {
+    void restartsVoterChangeAfterRegainingLeadership() {
         letDVote();
         ratis.leads = false;
         ratis.fail();
@@ -276,7 +276,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void newStepResetsStallTimer() {
+    void voterChangeResetsTimerForStalledReplication() {
         cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B);
         tick();

@@ -27,7 +27,7 @@ class CommitNotificationsTest {
     }
 
     @Test
-    void notifiesOfAwaitedIndexOnlyIfFollowerIsBehind() {
+    void urgentNotificationIsDueOnlyIfFollowerLacksCommitIndex() {
         notifications.makeDue(3);
         assertThat(notifications.isDue(2)).isTrue();
         assertThat(notifications.isDue(3)).isFalse();

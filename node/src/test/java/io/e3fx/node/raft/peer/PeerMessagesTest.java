@@ -53,7 +53,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void onlyUpToDateSettledLeaderConfirmsRemoval() {
+    void removalIsConfirmedOnlyByLeaderThatHasCompletedIt() {
         Votes through = new Votes(true, 1, 10, Set.of(Y), true, Optional.of(Y));
         assertThat(through.isWithout(X, 10)).isTrue();
         assertThat(through.isWithout(X, 11)).isFalse();

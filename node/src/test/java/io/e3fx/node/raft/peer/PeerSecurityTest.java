@@ -141,7 +141,7 @@ class PeerSecurityTest {
     }
 
     @Test
-    void presentsCertificateEvenIfNotRequiringOne() throws Exception {
+    void memberWithoutClientAuthStillPresentsItsCertificateToPeers() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             cluster.useTls(id, member("ec"));
@@ -199,7 +199,7 @@ class PeerSecurityTest {
             assertRejected(cluster, address, other);
             replace(caFile, "ca.pem");
             assertAccepted(cluster, address, other);
-            // The client could resume its TLS session, but must be verified again.
+            // Stop trusting the client's CA. The client must be rejected even though it has a TLS session to resume.
             replace(caFile, "stranger.pem");
             assertRejected(cluster, address, other);
         }

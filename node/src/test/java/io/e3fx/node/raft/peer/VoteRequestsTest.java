@@ -41,7 +41,7 @@ class VoteRequestsTest {
     }
 
     @Test
-    void deferredMemberRequestsVotesOnceAllowedAndRetriesDuringBootstrap() throws IOException {
+    void waitsUntilEligibleThenRetriesFailedVoteRequestDuringBootstrap() throws IOException {
         Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(
                 Eligibility.DEFERRED, Eligibility.DEFERRED, Eligibility.BOOTSTRAPPING, Eligibility.BOOTSTRAPPING));
         failures = 1;

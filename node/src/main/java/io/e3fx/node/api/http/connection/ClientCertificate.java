@@ -12,8 +12,8 @@ public final class ClientCertificate {
     private ClientCertificate() {}
 
     /**
-     * Returns the certificate's common name, if {@code --client-cert-auth} is set. etcd also considers the names of the
-     * CAs.
+     * Returns the certificate's common name, if {@code --client-cert-auth} is set. Unlike etcd, ignores the common
+     * names of the CAs.
      */
     public static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();

@@ -64,8 +64,8 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     }
 
     /**
-     * Skips the read that follows a short read. Jetty reads until it gets no bytes, which costs an extra system call,
-     * and the selector reports new bytes anyway.
+     * Reads from the socket. On HTTP/2, returns 0 without a system call if the previous read did not fill its buffer.
+     * Jetty keeps reading until it gets no bytes, but the selector reports new bytes anyway.
      */
     private int read(ByteBuffer buffer) throws IOException {
         if (isDrained) {

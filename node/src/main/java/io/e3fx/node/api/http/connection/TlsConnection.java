@@ -62,7 +62,7 @@ public final class TlsConnection extends SslConnection {
         /** {@code next} is the protocol that runs over TLS. */
         public Factory(ServerTls tls, String next) {
             super(new Engines(tls), next);
-            // Jetty would check the host name against the certificate, but any host name is accepted over TLS.
+            // Disable Jetty's check of the host name against the certificate: over TLS, any host name is accepted.
             setEnsureSecureRequestCustomizer(false);
             addBean(new Failures());
         }

@@ -34,7 +34,7 @@ final class JsonMessages<Q extends Message> {
             Message.Builder message = empty.newBuilderForType();
             JsonReader.read(start == 0 && at == text.length ? text : Arrays.copyOfRange(text, start, at), message);
             if (text.length - at <= MAX_COPIED_REST_BYTES) {
-                // The call may wait long for its response; it must not keep a large body alive.
+                // Drop the parsed bytes, so that a call that waits a long time does not keep a large body in memory.
                 text = Arrays.copyOfRange(text, at, text.length);
                 at = 0;
             }

@@ -123,7 +123,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
             begin();
             exchange.response().write(true, unaryResponse, callback);
         } else if (method.kind() == Rpc.Kind.UNARY && hasWritten) {
-            // The deadline passed during the write, but the whole response has been sent.
+            // The deadline passed during the write. The whole response was sent anyway, so end it normally.
             exchange.response().write(true, BufferUtil.EMPTY_BUFFER, callback);
         } else if (method.kind() == Rpc.Kind.UNARY) {
             reject(exchange, status, callback);

@@ -121,7 +121,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     @Override
     public void wakeUp() {
         if (Thread.currentThread().equals(processingThread)) {
-            iterate(); // reentrant: only requests another iteration
+            iterate(); // Called from process(), so this only requests another iteration.
             return;
         }
         try {

@@ -33,7 +33,7 @@ final class UnaryResponse<R> implements ResponseStream<R>, Responder<R> {
     public Next<R> next() {
         Next<R> next = result.get();
         if (next instanceof Next.Response) {
-            // This also releases the response, which may keep an old version of the store in memory.
+            // Drop the reference to the response, which may keep an old version of the store in memory.
             result.set(new Next.End<>(CallStatus.OK));
         }
         return next;

@@ -45,7 +45,7 @@ public final class ApiServer implements AutoCloseable {
         int listeners = settings.listeners().size();
         QueuedThreadPool pool = new QueuedThreadPool(THREADS_PER_LISTENER * listeners + OTHER_THREADS);
         pool.setName("http");
-        // No handler blocks, so the thread that reads a request handles it; by default Jetty hands each one off.
+        // No handler blocks, so handle each request on the thread that read it, without Jetty's default handoff.
         pool.setReservedThreads(0);
         server = new Server(pool);
         server.setDynamic(false);
@@ -79,10 +79,10 @@ public final class ApiServer implements AutoCloseable {
         configuration.setHeaderCacheSize(0);
         // Keys may contain any bytes, so accept every request target; RequestTarget parses it.
         configuration.setUriCompliance(UriCompliance.UNSAFE);
-        // The target of a CONNECT request need not match the Host header; RequestRouter responds to it.
+        // Let a CONNECT request reach RequestRouter even if its target does not match the Host header.
         configuration.setHttpCompliance(
                 HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Otherwise Jetty normalizes the case of well-known header values (recorded case members-post-type).
+        // Stop Jetty from normalizing the case of well-known header values (recorded case members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;
     }

@@ -34,8 +34,8 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
     static final int ACCEPT_BACKLOG = 4096;
 
     /**
-     * Half of the CPUs: Raft and the other members of a local cluster need the rest. A single selector would limit read
-     * throughput.
+     * The number of selector threads: half of the CPUs, because Raft and other local members need the rest. A single
+     * selector would limit read throughput.
      */
     static final int SELECTORS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 4);
 
@@ -60,7 +60,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
-        // Limit pings only without TLS. With TLS, etcd serves gRPC through its HTTP server, which does not limit pings.
+        // Limit pings only without TLS, as etcd does. Its HTTP server, which serves gRPC over TLS, has no ping limit.
         if (tls.isEmpty()
                 && http2.isPresent()
                 && http2.get().keepalive().minTime().isPositive()) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests a race in which a response completes just as the watch registers its interest in reading. If that registration
- * outlived the watch, the connection could not register its own, and Jetty would close it.
+ * Tests a race in which a response completes just as {@link DisconnectWatch} registers a read callback. A leftover
+ * callback would block the connection's next read, and Jetty would close the connection.
  */
 @Timeout(30)
 class DisconnectWatchTest {
@@ -54,8 +54,8 @@ class DisconnectWatchTest {
     }
 
     /**
-     * Provokes the race: before read interest is registered, runs the response until it finishes or blocks on a lock
-     * that the registering thread holds.
+     * Provokes the race. Before a read callback is registered, this end point lets the response run until it finishes
+     * or blocks on a lock that the registering thread holds.
      */
     private final class RacingEndPoint extends ByteArrayEndPoint {
         private boolean racesWithResponse;

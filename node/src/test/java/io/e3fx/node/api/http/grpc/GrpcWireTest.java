@@ -150,7 +150,7 @@ class GrpcWireTest {
         }
     }
 
-    /** A client that is reset while it sends reports a cancellation instead of the status. */
+    /** If its stream is reset while it is sending, a client reports a cancellation instead of the error status. */
     @Test
     void streamOfAnOversizedRequestIsNotReset() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
@@ -190,7 +190,7 @@ class GrpcWireTest {
 
     /** The responses exceed the socket buffers. */
     @Test
-    void deliversAllResponsesToLateReader() throws Exception {
+    void deliversAllResponsesToClientThatStartsReadingLate() throws Exception {
         int calls = 4_000;
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -370,7 +370,7 @@ class GrpcWireTest {
         try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idle());
                 GrpcClient greedy = new GrpcClient(guarded.port())) {
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
-                call.cancel(); // one reset frame each, exceeding the rate limit
+                call.cancel(); // Each cancellation sends a reset frame, which counts toward the rate limit.
             }
             awaitClosed(guarded, 300);
         }
@@ -401,7 +401,7 @@ class GrpcWireTest {
                     }
                     out.flush();
                 } catch (IOException _) {
-                    // If this fails, the test fails later because acknowledgements are missing.
+                    // A write error makes the test fail later, because acknowledgements are missing.
                 }
             });
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));

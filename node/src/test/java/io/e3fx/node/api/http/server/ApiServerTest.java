@@ -89,7 +89,7 @@ final class ApiServerTest {
                 "POST /health GET",
                 "POST /debug/vars GET",
             })
-    void otherMethodsAreNotAllowed(String method, String target, String allowed) throws IOException {
+    void unsupportedMethodReturns405WithAllowHeader(String method, String target, String allowed) throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
             Response response = client.send(method, target).head();

@@ -79,7 +79,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void defaultPortMayBeOmitted() {
+    void originMatchesHostWithOrWithoutDefaultPort() {
         assertThat(check("PUT", "Host: 127.0.0.1", "Origin: http://127.0.0.1:80"))
                 .isEqualTo(PASSES);
         assertThat(check("PUT", "Host: 127.0.0.1:80", "Origin: http://127.0.0.1"))

@@ -29,7 +29,7 @@ public final class IconView extends Region {
         setFocusTraversable(false);
     }
 
-    /** Changes the glyph. Does nothing if the glyph is unchanged, which avoids the CSS lookup that a new node needs. */
+    /** Changes the glyph, unless it is already shown. Reusing a view avoids the CSS lookup that a new node needs. */
     public void show(Icon next) {
         if (next != icon) {
             getStyleClass().remove(styleClass());

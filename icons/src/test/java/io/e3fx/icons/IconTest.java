@@ -33,7 +33,7 @@ class IconTest {
     }
 
     @Test
-    void reusedViewRendersNewIconLikeFreshView() {
+    void viewWithChangedIconMatchesNewViewOfThatIcon() {
         IconView changed = new IconView(Icon.KEY);
         changed.show(Icon.DIRECTORY);
         IconView made = new IconView(Icon.DIRECTORY);

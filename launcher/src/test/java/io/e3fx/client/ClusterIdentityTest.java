@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A connection is pinned to the first cluster that responded. */
+/** Tests that a connection accepts only the first cluster that responded. */
 @Timeout(30)
 class ClusterIdentityTest {
 
@@ -73,7 +73,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void treatsLowerIndexAsRecreatedCluster() throws Exception {
+    void sendsNoWriteIfMemberReportsLowerIndexThanBefore() throws Exception {
         client.get("/a");
         etcdIndex = 5;
         assertThat(client.get("/a").etcdIndex()).as("a read may be stale").hasValue(5);
@@ -115,7 +115,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void unpinnedClientSendsNoExtraRequests() throws Exception {
+    void clientWithoutClusterIdentitySendsNoVerificationRequests() throws Exception {
         try (V2Client any = Clients.client(member.endpoint())) {
             any.set("/a", "1");
             clusterId = "bb";

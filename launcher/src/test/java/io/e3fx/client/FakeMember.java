@@ -34,12 +34,10 @@ public final class FakeMember implements AutoCloseable {
         }
     }
 
-    /** Writes the response to a request. */
     @FunctionalInterface
     public interface Script {
         void respond(RecordedRequest request, OutputStream out) throws IOException;
 
-        /** Closes the connection immediately. */
         static void cut() throws IOException {
             throw new IOException("cut by the script");
         }
@@ -105,7 +103,6 @@ public final class FakeMember implements AutoCloseable {
         return new Endpoint(URI.create("http://127.0.0.1:" + server.getLocalPort()));
     }
 
-    /** Returns the requests received so far. */
     public List<RecordedRequest> requests() {
         return requests;
     }

@@ -30,7 +30,7 @@ public final class Generator implements AutoCloseable {
     private List<byte[]> requests;
     private int eventsPerRequest = 1;
 
-    /** Sends one request at a time. A request completes after a fixed number of responses, on any connections. */
+    /** Sends one request at a time, and waits for a fixed number of responses, which may use other connections. */
     private static final class Sender {
         private final BenchConnection connection;
         private final int responsesPerRequest;

@@ -8,13 +8,13 @@ import java.util.Locale;
 public enum Load {
     /** Writes of 64 bytes over 10,000 keys, through the leader. */
     PUT,
-    /** The preceding workload, sent to a follower. */
+    /** The same writes as {@link #PUT}, sent to a follower. */
     PUT_FOLLOWER,
     /** Serializable reads of one key, from the leader. */
     GET,
     /** Linearizable reads of one key, through the leader. */
     QUORUM_GET,
-    /** The preceding workload, sent to a follower. */
+    /** The same reads as {@link #QUORUM_GET}, sent to a follower. */
     QUORUM_GET_FOLLOWER,
     /** Transactions with one comparison and one write. This and the following workloads require the v3 API. */
     TXN,

@@ -33,7 +33,7 @@ final class MeasuredV3 extends MeasuredCluster {
     private static final int PUTS_PER_TXN = 100;
     private static final int KEYS_PER_DELETE = 1000;
 
-    /** Longer than the 100 ms after which etcd commits a backend batch. */
+    /** A pause that outlasts the 100 ms interval at which etcd commits a backend batch. */
     private static final int BATCH_MILLIS = 150;
 
     private static final int SETUP_CONNECTIONS = 16;
@@ -143,8 +143,8 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /**
-     * Forces a few backend commits that contain no keys. Until then, etcd 3.4 copies a buffer as large as its largest
-     * write batch on every read, which limits it to a few hundred reads per second.
+     * Makes etcd commit a few batches without keys, which shrinks its read buffer. Otherwise etcd 3.4 copies a buffer
+     * as large as its largest write batch on every read, and serves only a few hundred reads per second.
      */
     private void shrinkReadBuffer() throws IOException, InterruptedException {
         for (int i = 0; i < 3; i++) {

@@ -44,7 +44,7 @@ final class V3Connection extends BenchConnection {
     private static final int MAX_REQUEST_BYTES = 32 << 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
-    /** The maximum flow-control window, replenished when half is used, so that the member never has to wait. */
+    /** The largest flow-control window. It is replenished when half is used, so the member never has to wait. */
     private static final int WINDOW = Integer.MAX_VALUE;
 
     private static final int INITIAL_WINDOW = 65_535;

@@ -48,7 +48,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path userHome = Path.of(System.getProperty("user.home"));
-        // Compute the default home without E3FX_HOME, because the script reads that variable each time it runs.
+        // Ignore E3FX_HOME here: the script reads that variable itself, and needs only the default directory.
         Map<String, String> others = new HashMap<>(context.environment());
         others.remove("E3FX_HOME");
         Path home =

@@ -95,7 +95,7 @@ public final class Main {
         line.addSubcommand(new HelpCommand(console));
         line.addSubcommand(new VersionCommand(console));
         addHelp(line);
-        // Register etcdctl only for help, completion and the manual page. It defines its own help options.
+        // etcdctl is added only to appear in help, completion and the manual page. It has its own help options.
         line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
         line.getCommandSpec()
                 .addOption(OptionSpec.builder("-V", "--version")

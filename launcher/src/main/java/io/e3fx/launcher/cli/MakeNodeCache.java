@@ -24,8 +24,8 @@ public final class MakeNodeCache {
     private MakeNodeCache() {}
 
     /**
-     * Creates the cache beside the jars unless it is up to date. With {@code --long} it trains four times as long, as
-     * is done for release packages. The exit status is 1 when the cache could not be made.
+     * Creates the cache beside the jars, unless the cache is up to date. Exits with status 1 on failure. Release
+     * packages pass {@code --long}, which makes the training run four times as long.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         Training training = List.of(args).contains("--long") ? LONG : SHORT;

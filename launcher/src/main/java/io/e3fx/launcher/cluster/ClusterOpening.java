@@ -262,7 +262,7 @@ record ClusterOpening(
         if (OwnerLink.isOwned(files)) {
             throw files.inUse();
         }
-        // Prevent concurrent deletion of the directory: a lock on a deleted file excludes nobody.
+        // Keep other processes from deleting the directory meanwhile, because locking a deleted file has no effect.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             Files.createDirectories(files.folder());
             return lockFile(files);
@@ -290,7 +290,7 @@ record ClusterOpening(
         try {
             channel.close();
         } catch (IOException _) {
-            // No data was written through the channel.
+            // A failure to close loses nothing, because no data was written through the channel.
         }
     }
 }

@@ -55,7 +55,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
         return Optional.ofNullable(lastFaults.get(member));
     }
 
-    /** Returns the process that a fault command is about to affect, and records the time. */
+    /** Returns the member's process. If it is running, also records the fault command with the current time. */
     private NodeProcess target(String member, ClusterCommand fault) {
         NodeProcess process = cluster.member(member);
         if (process.isRunning()) {
@@ -178,8 +178,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     /**
-     * Starts members and completes their pending membership changes. Completing a change requires a quorum, so a member
-     * with a pending change is started last, unless the quorum depends on it.
+     * Starts members and completes their pending membership changes. A change needs a quorum, so members with a pending
+     * change start after the others. They start together with the others if there would otherwise be no quorum.
      */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
@@ -214,7 +214,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 + (cluster.quorum().hasMajority() ? "" : "; " + cluster.quorum().message());
     }
 
-    /** Describes the result of a start. Without a quorum no member can become ready, so that is not a failure. */
+    /** Describes the result of a start. A member that is only waiting for a quorum does not count as failed. */
     private String outcome(String name) throws ClusterException {
         if (!cluster.record().has(name)) {
             return name + " is no longer a member";

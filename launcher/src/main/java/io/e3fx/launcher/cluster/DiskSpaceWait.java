@@ -10,12 +10,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Tracks the members that are waiting for disk space, and schedules their restarts. A member may be unable to log why
- * it exited, so any member that crashed while the disk was full is included. Thread-safe.
+ * Tracks the members that are waiting for disk space, and schedules their restarts. Any member that crashed while the
+ * disk was full counts as waiting, because it may have been unable to log the cause. Thread-safe.
  */
 final class DiskSpaceWait {
 
-    /** Enough for one Raft log segment and a small snapshot. */
+    /** The free space that a restart needs: one Raft log segment and a small snapshot. */
     static final long ENOUGH_BYTES = 64L << 20;
 
     /**
@@ -30,7 +30,7 @@ final class DiskSpaceWait {
     private static final Set<String> DISK_FULL =
             Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
 
-    /** 128 + SIGKILL: the member was killed deliberately. */
+    /** The exit status after SIGKILL (128 + 9), which means that the member was killed deliberately. */
     private static final OptionalInt KILLED = OptionalInt.of(137);
 
     /**

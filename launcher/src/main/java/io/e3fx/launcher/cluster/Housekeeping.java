@@ -61,7 +61,7 @@ final class Housekeeping implements AutoCloseable {
         try {
             cluster.start(member);
         } catch (ClusterException _) {
-            // The member's status reports the cause.
+            // The restart failed, and the member's status shows why.
         } catch (NoSuchElementException _) {
             // The member was removed just now.
         }

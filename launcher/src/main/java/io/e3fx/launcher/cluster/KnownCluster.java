@@ -164,7 +164,7 @@ public final class KnownCluster {
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
             if (!cluster.isDetached()) {
-                // The detached marker was cleared because all members had been killed. Restore it.
+                // Taking ownership cleared the detached marker because no member was running. Set it again.
                 cluster.keepRunning();
             }
             return cluster.commandReceiver().executeCommand(command);

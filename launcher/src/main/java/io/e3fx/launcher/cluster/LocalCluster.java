@@ -40,10 +40,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>The process that opens a cluster is its exclusive owner until {@link #close()}. If the owner exits for any reason,
  * the members exit within seconds. The members of a detached cluster ({@link #keepRunning}) keep running instead, and
- * the next owner adopts them; an owner that finds no running member clears the detached marker.
+ * the next owner adopts them; if the next owner finds no running member, the cluster is no longer detached.
  *
- * <p>Peer ports are fixed when the cluster is created. A client port that is in use is replaced by another one, and
- * restored when the cluster is next opened with that port free.
+ * <p>Peer ports are fixed when the cluster is created. A member whose client port is in use gets another port, and
+ * returns to the original port if it is free when the cluster is next opened.
  */
 public final class LocalCluster implements AutoCloseable {
 
@@ -79,7 +79,7 @@ public final class LocalCluster implements AutoCloseable {
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
-        // Only this step can fail, so do it first, while there is nothing else to close.
+        // Bind the port first: it is the only step that can fail, and nothing needs to be closed yet.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
         this.table = new ProcessTableFile(opening.files());
@@ -134,7 +134,7 @@ public final class LocalCluster implements AutoCloseable {
     private void begin() throws IOException {
         try {
             if (opening.found().isEmpty()) {
-                // Any detached members are gone, perhaps because of a reboot.
+                // No member is running, perhaps after a reboot, so any detached marker is stale.
                 opening.files().clearDetached();
             }
             opening.shifts().forEach(this::emit);
@@ -145,7 +145,7 @@ public final class LocalCluster implements AutoCloseable {
             leaderWatch.start();
             housekeeping.start();
         } catch (IOException | RuntimeException e) {
-            // No member was started, and adopted members are detached, so closing stops nothing.
+            // Closing stops no member: none has been started yet, and adopted members are detached.
             close();
             throw e;
         }
@@ -206,7 +206,7 @@ public final class LocalCluster implements AutoCloseable {
             try {
                 Files.deleteIfExists(opening.files().initialSnapshot());
             } catch (IOException _) {
-                // The file only wastes space; the next start tries again.
+                // A leftover snapshot only wastes space, and the next start tries to delete it again.
             }
         }
     }
@@ -263,7 +263,7 @@ public final class LocalCluster implements AutoCloseable {
         return changes;
     }
 
-    /** Returns the handler that executes commands, both from this process and from the owner's port. */
+    /** Returns the handler that executes commands, whether they come from this process or from another one. */
     public ClusterCommand.Receiver commandReceiver() {
         return handler;
     }
@@ -339,7 +339,7 @@ public final class LocalCluster implements AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        // Retire the processes first, so that no other thread can restart a member after it is stopped.
+        // Forbid further starts first, so that no other thread can restart a member after it is stopped.
         all().forEach(NodeProcess::retire);
         handler.close();
         ownerPort.close();
@@ -352,7 +352,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             opening.files().removeOwner();
         } catch (IOException _) {
-            // The next owner overwrites the file.
+            // A leftover owner file is harmless, because the next owner overwrites it.
         }
         table.close();
         opening.release();
@@ -448,7 +448,7 @@ public final class LocalCluster implements AutoCloseable {
         } catch (RejectedExecutionException _) {
             // The cluster is closed, so the event is dropped.
         }
-        // Called last, so that any resulting events are queued after this one.
+        // Notify housekeeping last, so that any events that it emits are queued after this event.
         housekeeping.onEvent(event);
     }
 

@@ -52,8 +52,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Returns the keyspace without auth if auth is enabled for only one of v2 and v3. Empty otherwise, or if the member
-     * does not respond.
+     * If auth is enabled for only one of the v2 and v3 keyspaces, returns the name of the other. Returns empty
+     * otherwise, or if the member does not respond.
      */
     public Optional<String> unprotectedKeyspace() throws InterruptedException {
         return poll(AdminClient::unprotectedKeyspace).flatMap(keyspace -> keyspace);
@@ -106,8 +106,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Removes earlier delays, which would otherwise add up. Faults can only be cleared all at once, so the other faults
-     * that apply to all peers are injected again.
+     * Removes earlier delays, which would add to a new delay. The admin API can only clear all faults at once, so this
+     * method then restores the other faults, provided that they apply to all peers.
      */
     private static void replace(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {

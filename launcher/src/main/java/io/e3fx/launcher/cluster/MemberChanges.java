@@ -293,7 +293,7 @@ final class MemberChanges {
                     return Optional.of(id);
                 }
                 case Unfinished.Joining _ -> {
-                    // The member may or may not have been added.
+                    // The member may already have been added, so look it up by its peer URL below.
                 }
             }
         }

@@ -24,12 +24,12 @@ import java.util.Optional;
 record MemberList(List<MemberLayout> serving) {
 
     /**
-     * etcd accepts a change once the members have been connected for 5 s. The deadline is twice that time, plus the
-     * time for one request.
+     * How long a change is retried. etcd accepts changes only after the members have been connected for 5 s; this
+     * allows twice that time, plus the time for one request.
      */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
-    /** Several election timeouts of a local cluster. */
+    /** How long to wait for a leader: several election timeouts of a local cluster. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(250);

@@ -52,7 +52,7 @@ public final class NodeCache {
 
     private static final int MEMBERS = 3;
 
-    /** Two sets of jars collide with a probability of 1 in 2^64. */
+    /** With this length, two sets of jars get the same fingerprint with a probability of 1 in 2^64. */
     private static final int FINGERPRINT_BYTES = 8;
 
     private static final Duration READY_DEADLINE = Duration.ofMinutes(1);
@@ -63,8 +63,8 @@ public final class NodeCache {
     private static final int ROUNDS = 20;
 
     /**
-     * The cache lists the methods compiled during training, so the compile thresholds are lowered. C2 is disabled,
-     * because every member would repeat its work right after startup, when CPU is scarcest.
+     * The JVM options for training. Lower compile thresholds put more methods into the cache. The C2 compiler is off,
+     * because every member would repeat its compilations right after startup, when CPU is scarcest.
      */
     private static final List<String> RECORDING =
             List.of("-XX:TieredStopAtLevel=3", "-XX:Tier3InvocationThreshold=60", "-XX:Tier3MinInvocationThreshold=30");
@@ -87,8 +87,8 @@ public final class NodeCache {
 
     /**
      * Returns the path of the cache for exactly these jars, JVM options and Java runtime. The file is next to the jars
-     * and may not exist. The fingerprint covers file sizes and modification times in whole seconds, which packages
-     * preserve and the JVM also compares.
+     * and may not exist. Its name is derived from file sizes and modification times. Times are in whole seconds, as
+     * packages store them and as the JVM compares them.
      *
      * @throws IOException if the jars or the runtime's module image cannot be read
      */

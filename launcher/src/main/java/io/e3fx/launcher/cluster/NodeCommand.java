@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * The command line that starts one member. Immutable.
  *
  * @param arguments the executable and its arguments for a manual start, in which the member ignores standard input
- * @param detachedMarker the marker file that, while it exists, lets a managed member outlive its owner
+ * @param detachedMarker while this file exists, the member keeps running after its owner exits
  */
 public record NodeCommand(List<String> arguments, Path detachedMarker) {
 
@@ -42,10 +42,10 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static final String HEARTBEAT_MILLIS = "50";
     private static final String ELECTION_MILLIS = "500";
 
-    /** Like etcd, a node keeps all v3 history by default, and a local cluster has no operator to compact it. */
+    /** Limits the v3 history. Like etcd, a node keeps all of it by default, and nobody compacts a local cluster. */
     private static final String RETAINED_REVISIONS = "10000";
 
-    /** Kept low, because each snapshot is as large as the data. */
+    /** Few snapshots are retained, because each is as large as the data. */
     private static final String RETAINED_SNAPSHOTS = "2";
 
     public NodeCommand {
@@ -93,7 +93,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     }
 
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
-        // The JVM's own default is a quarter of the RAM, or of a container's limit.
+        // Always limit the heap: by default the JVM may take a quarter of the machine's or container's memory.
         String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
         // G1 allocates whole regions to any value larger than half a region, which could waste half of the heap.
         boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);

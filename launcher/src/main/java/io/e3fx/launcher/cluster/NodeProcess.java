@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 /**
  * Starts or adopts a member's process, polls it until it is ready, and monitors it until it exits. Thread-safe.
  *
- * <p>A child process exits with this one unless the cluster is detached, because it detects that the pipe to its
- * standard input has closed.
+ * <p>When this JVM exits, the standard input of a member that it started is closed. The member then exits too, unless
+ * the cluster is detached.
  */
 final class NodeProcess {
 
@@ -105,7 +105,7 @@ final class NodeProcess {
     /**
      * Starts the process unless it is running. A failure to start is reported in the status, like an immediate exit.
      *
-     * @throws ClusterException if this object was retired
+     * @throws ClusterException if {@link #retire} was called
      */
     synchronized void start() throws ClusterException {
         if (retired) {
@@ -209,7 +209,7 @@ final class NodeProcess {
         try {
             guard = Optional.of(PauseGuard.over(pid, command.detachedMarker()));
         } catch (IOException _) {
-            // Continue without a guard. If this JVM is killed, the next owner kills the paused member.
+            // Continue without a PauseGuard. If this JVM is killed, the next owner kills the paused member.
         }
         setStatus(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));
@@ -293,7 +293,7 @@ final class NodeProcess {
         return process;
     }
 
-    /** Waits for this particular process to exit; another thread may start its successor immediately. */
+    /** Waits for the given process to exit, even if another thread restarts the member immediately afterwards. */
     private synchronized void awaitExit(ManagedProcess ending) throws InterruptedException {
         while (process.filter(ending::equals).isPresent()) {
             wait();
@@ -315,7 +315,7 @@ final class NodeProcess {
         process = Optional.of(managed);
         setStatus(new ProcessState.Starting(managed.handle().pid()));
         startFollowing(managed, false);
-        // Prefer the child's future, because the handle's may complete before the exit status is available.
+        // Prefer Process.onExit, because ProcessHandle.onExit may complete before the exit status is available.
         CompletableFuture<?> end = managed.child().isPresent()
                 ? managed.child().get().onExit()
                 : managed.handle().onExit();
@@ -333,7 +333,7 @@ final class NodeProcess {
      */
     private void follow(ProcessHandle watched, boolean listens) {
         try {
-            // Poll the version first, because the health check waits for a leader.
+            // Detect listening with a version request, because a health check would wait for a leader.
             if (listens) {
                 listening = true;
             } else if (pollUntil(watched, this::responds)) {
@@ -363,7 +363,7 @@ final class NodeProcess {
         boolean succeeds() throws EtcdException, InterruptedException;
     }
 
-    /** Polls until the probe succeeds. Returns false if the process exits or is retired first. */
+    /** Polls until the probe succeeds. Returns false if the process exits or {@link #retire} is called first. */
     private boolean pollUntil(ProcessHandle watched, Probe probe) throws InterruptedException {
         while (watched.isAlive() && !isRetired()) {
             try {

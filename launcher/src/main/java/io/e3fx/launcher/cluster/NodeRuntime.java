@@ -67,7 +67,6 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return new NodeRuntime(javaHome, nodeJar, Optional.empty());
     }
 
-    /** Returns the path of the {@code java} executable. */
     Path java() {
         return javaHome.resolve("bin").resolve(isWindows() ? "java.exe" : "java");
     }

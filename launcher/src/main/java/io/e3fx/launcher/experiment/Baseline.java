@@ -24,7 +24,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
         statuses = Map.copyOf(statuses);
     }
 
-    /** Returns why the experiment must not run; empty if it may run. The other methods assume an empty result. */
+    /** Returns why the experiment must not run, or empty if it may. Call the other methods only if it may run. */
     Optional<Rejected> blocker(Experiment experiment) {
         List<String> unresponsive =
                 names.stream().filter(name -> !statuses.containsKey(name)).toList();

@@ -8,7 +8,6 @@ public sealed interface ExperimentEvent {
     /** The time since the experiment started. */
     Duration at();
 
-    /** What an experiment does to a member. */
     enum Action {
         KILL,
         STOP,

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Allows one experiment per cluster, across processes. The system releases the lock of a killed process. */
 final class ExperimentLock implements AutoCloseable {
 
-    /** A process loses a file lock when it closes any channel to the file, so only one of its threads may open it. */
+    /** The locks held by this process. Opening and closing such a lock file a second time would release its lock. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;

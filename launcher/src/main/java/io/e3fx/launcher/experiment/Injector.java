@@ -139,7 +139,8 @@ final class Injector {
                     runtime);
             return true;
         } catch (ClusterException | NoSuchElementException _) {
-            // The owner may be exiting, or the member was removed. Do not restart a crashing member in a tight loop.
+            // The owner may be exiting, or the member was removed. Pause, so that the caller's retries do not restart a
+            // crashing member in a tight loop.
             Thread.sleep(Duration.ofSeconds(1));
             return false;
         }

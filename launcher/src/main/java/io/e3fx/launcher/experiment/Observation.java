@@ -14,7 +14,6 @@ public sealed interface Observation {
     /** None of the members that were asked is the leader. */
     record NoLeader() implements Observation {}
 
-    /** The kind of a single request. */
     enum Operation {
         SERIALIZABLE_READ,
         LINEARIZABLE_READ,

@@ -39,7 +39,6 @@ public sealed interface Outcome {
         }
     }
 
-    /** Why an experiment does not start. */
     enum Reason {
         NOT_RUNNING,
         ALREADY_RUNNING,
@@ -50,11 +49,11 @@ public sealed interface Outcome {
         UNHEALTHY,
         ALARM,
         DISK_FULL,
-        /** The voters differ from the members that the launcher manages, so it would miscalculate the quorum. */
+        /** The voters are not the members that the launcher manages, so the launcher would miscalculate the quorum. */
         OTHER_VOTERS,
-        /** Wipe only: a joining member needs the full member list, and the launcher does not know the learners. */
+        /** The cluster has learners that the launcher does not know. A wiped member needs the full list to rejoin. */
         LEARNERS,
-        /** Wipe only: some members have not fsynced all entries that the target has committed. */
+        /** The member to be wiped has committed entries that some other members have not fsynced. */
         NOT_REPLICATED
     }
 }

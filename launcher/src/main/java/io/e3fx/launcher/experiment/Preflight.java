@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Inspects a cluster before an experiment. */
 final class Preflight {
 
-    /** On a busy cluster a follower's fsync trails the commit for a moment, so one bad sample proves nothing. */
+    /** Replication is checked several times, because on a busy cluster a follower's fsync briefly trails the commit. */
     private static final int MAX_SAMPLES = 5;
 
     private Preflight() {}
@@ -68,7 +68,7 @@ final class Preflight {
         try (Probes probes = new Probes(layout, Probes.LONG_TIMEOUT)) {
             Baseline baseline = new Baseline(names, statuses(probes, names));
             for (int sample = 1; sample < MAX_SAMPLES && isBehind(baseline, experiment); sample++) {
-                // Sample the target first, so that the others have time to receive all of its entries.
+                // Read the target member's status first, so that the others have time to receive all of its entries.
                 List<String> order = new ArrayList<>(baseline.others(baseline.target()));
                 order.addFirst(baseline.target());
                 baseline = new Baseline(names, statuses(probes, order));

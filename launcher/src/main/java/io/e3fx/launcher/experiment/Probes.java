@@ -117,7 +117,7 @@ final class Probes implements AutoCloseable {
         return admin;
     }
 
-    /** Makes the next request read the member's token again, which changes with each start. */
+    /** Makes the next request reload the member's admin token, because the token changes with each start. */
     void disconnect(String member) {
         Optional.ofNullable(admins.remove(member)).ifPresent(AdminClient::close);
     }

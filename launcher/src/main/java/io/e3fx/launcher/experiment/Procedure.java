@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class Procedure implements AutoCloseable {
 
-    /** Less than {@link Injector#GRACE}, so that the fault is still in place. */
+    /** How long to wait for an election. It is less than {@link Injector#GRACE}, so the fault cannot expire first. */
     private static final Duration ELECTION_DEADLINE = Duration.ofSeconds(20);
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -43,7 +43,7 @@ final class Procedure implements AutoCloseable {
         this.writes = new WriteLoop(layout);
     }
 
-    /** Returns early, with members still {@linkplain Injector#affected affected}, if healing fails. */
+    /** Runs the experiment. If healing fails, returns early; {@link Injector#affected} then lists the members. */
     void run(Experiment experiment) throws ClusterException, CancelledException, InterruptedException {
         progress.observed(new Observation.Leader(before.leader(), before.raftTerm()), true);
         switch (experiment) {

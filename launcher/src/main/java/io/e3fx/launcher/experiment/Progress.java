@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /** The clock, listener and cancellation of one run. Only {@link #cancel} may be called from other threads. */
 final class Progress {
 
-    /** Unwinds a cancelled experiment. Interruption is not used for that, because it would abort a wipe halfway. */
+    /** Thrown to end a cancelled experiment. Interrupting the thread instead could abort a wipe halfway. */
     static final class CancelledException extends Exception {
         private static final long serialVersionUID = 1L;
     }

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 /** Measures a live cluster by reading every key and value once. Thread-safe. */
 public final class ClusterScan {
     /**
-     * Each pause is this multiple of the last page's latency, so the scan takes at most a quarter of the member's time
-     * and slows down when the member is busy.
+     * After each page, the scan pauses for this multiple of the page's latency. It therefore takes at most a quarter of
+     * the member's time, and slows down when the member is busy.
      */
     private static final int PAUSE_FACTOR = 3;
 

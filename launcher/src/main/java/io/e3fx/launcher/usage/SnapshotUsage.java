@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The exact usage of a snapshot, from its index; no value is read. */
+/** Computes the exact space usage of a snapshot from its index, without reading any value. */
 public final class SnapshotUsage {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 

@@ -18,7 +18,6 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
     private static final Pattern QUOTA = Pattern.compile(
             "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
 
-    /** What a part of the database holds. */
     public enum Kind {
         /** The current keys and values that were read. */
         LIVE,
@@ -33,7 +32,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         /** The part of a snapshot that is neither live data nor history. */
         FREE_AND_OVERHEAD;
 
-        /** Returns whether the size is derived from the member's status, which is not tied to the scanned revision. */
+        /** Returns whether the size comes from the member's status, and so may not match the scanned revision. */
         public boolean isEstimate() {
             return this == HISTORY_AND_OVERHEAD || this == UNSCANNED;
         }

@@ -23,8 +23,8 @@ final class UsageTally {
     static final int MAX_NAME_BYTES = 1_024;
 
     /**
-     * Orders nodes by size, then by completion. The first node is always a leaf, because a parent is at least as large
-     * as its children and is completed after them.
+     * Orders nodes by size, then by when they were completed. The first node is always a leaf, because a parent is at
+     * least as large as its children and is completed after them.
      */
     private static final Comparator<Node> SMALLEST_FIRST = Comparator.<Node>comparingLong(
                     node -> node.bytes + node.historyBytes)
@@ -91,7 +91,7 @@ final class UsageTally {
         while (!name.startsWith(open.element().name)) {
             complete(open.pop());
         }
-        // As in the key tree, a leading separator belongs to the first name.
+        // Do not split at a leading separator: as in the app's key tree, it is part of the first segment.
         int end = name.indexOf(separator, Math.max(1, open.element().name.size()));
         while (end >= 0 && end < MAX_NAME_BYTES && open.size() <= MAX_DEPTH) {
             open.push(new Node(Kind.PREFIX, name.slice(0, end + 1), open.element()));

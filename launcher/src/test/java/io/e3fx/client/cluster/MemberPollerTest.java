@@ -19,7 +19,7 @@ class MemberPollerTest {
     private record Claimant(boolean isLeader, OptionalLong raftTerm) implements MemberPoller.Claim {}
 
     @Test
-    void leaderIsTheClaimantWithTheHighestTerm() {
+    void highestTermWinsIfSeveralMembersClaimLeadership() {
         Claimant deposed = new Claimant(true, OptionalLong.of(2));
         Claimant leader = new Claimant(true, OptionalLong.of(3));
         Claimant candidate = new Claimant(false, OptionalLong.of(4));

@@ -87,7 +87,7 @@ class KeyAccessTest {
     }
 
     @Test
-    void doesNotMistakeEarlierIdenticalV2WriteForLostRequest() throws Exception {
+    void lostV2WriteStaysUnknownDespiteEarlierIdenticalWrite() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
         Writes.applied(client, Write.delete(KEY));

@@ -45,7 +45,7 @@ class AuthClientTest {
     }
 
     @Test
-    void createsAndUpdatesUserWithSameRequest() throws Exception {
+    void putUserReportsWhetherUserWasCreatedOrChanged() throws Exception {
         try (FakeMember member = new FakeMember((request, out) -> FakeMember.write(
                         out,
                         request.body().contains("new") ? 201 : 200,

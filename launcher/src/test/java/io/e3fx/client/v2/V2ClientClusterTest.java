@@ -83,7 +83,7 @@ class V2ClientClusterTest {
     }
 
     @Test
-    void returnsHealthyOrUnhealthyWithoutThrowing() throws Exception {
+    void healthCheckReportsUnhealthyMemberWithoutThrowing() throws Exception {
         try (FakeMember good = new FakeMember(
                         (_, out) -> FakeMember.write(out, 200, "text/plain", "", "{\"health\":\"true\"}"));
                 FakeMember bad = new FakeMember(
@@ -95,7 +95,7 @@ class V2ClientClusterTest {
     }
 
     @Test
-    void parsesMachinesLine() throws Exception {
+    void parsesClientUrlsFromMachinesResponse() throws Exception {
         try (FakeMember member = new FakeMember(
                         (_, out) -> FakeMember.write(out, 200, "text/plain", "", "http://a:2379, http://b:2379"));
                 V2Client client = client(member.endpoint())) {

@@ -174,7 +174,7 @@ class V2ClientTest {
     }
 
     @Test
-    void reusesConnectionsWithoutUpgrade() throws Exception {
+    void reusesOneConnectionAndSendsNoUpgradeHeader() throws Exception {
         try (FakeMember member = FakeMember.json(200, GET);
                 V2Client client = client(member.endpoint())) {
             client.get("/a");

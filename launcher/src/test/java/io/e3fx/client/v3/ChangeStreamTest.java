@@ -79,14 +79,14 @@ class ChangeStreamTest {
     }
 
     @Test
-    void progressNotificationConfirmsUnchangedRange() throws Exception {
+    void catchUpWithoutEventsCompletesOnProgressNotification() throws Exception {
         version = "3.5.13";
         catchUp();
         assertThat(delivered).isEmpty();
     }
 
     @Test
-    void olderMemberCannotConfirmUnchangedRange() {
+    void catchUpWithoutEventsFailsAsCompactedOnOlderEtcd() {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RejectedException.class,

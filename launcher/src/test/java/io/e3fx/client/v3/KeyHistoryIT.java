@@ -141,7 +141,7 @@ class KeyHistoryIT {
 
     /** etcd sends 1,000 revisions per response, each with the current revision in its header. */
     @Test
-    void continuesAfterFullBatch() throws Exception {
+    void readsHistoryLongerThanOneWatchBatch() throws Exception {
         fill("/batch/a", 1_001, "");
         set("/elsewhere", "");
         Past past = past(client, "/batch", Scope.SUBTREE);
@@ -154,7 +154,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void confirmsEmptyHistoryOnlyWithProgressNotification() throws Exception {
+    void emptyHistoryIsConfirmedOnlyIfServerReportsProgressReliably() throws Exception {
         set("/elsewhere", "");
         Past past = past(client, "/quiet", Scope.SUBTREE);
         assertThat(past.changes).isEmpty();
@@ -178,7 +178,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void pinnedClientReadsOneRevisionWithoutTtlsAndRejectsWrites() throws Exception {
+    void clientAtPastRevisionOmitsTtlsAndRejectsWrites() throws Exception {
         set("/then/sub/gone", "1");
         Key leased = Key.of("/then/leased");
         KeyNode before = Writes.applied(client, Write.put(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
@@ -207,7 +207,7 @@ class KeyHistoryIT {
 
     @Test
     @Order(Integer.MAX_VALUE - 2)
-    void pinnedListingFailsIfCompactedBetweenPages() throws Exception {
+    void listingAtPastRevisionFailsIfCompactedBetweenPages() throws Exception {
         set("/pin/a/key", "old");
         ClusterClient pinned = client.at(set("/pin/b", "old"));
         long newest = set("/pin/b", "new");
@@ -215,7 +215,7 @@ class KeyHistoryIT {
             client.maintenance().compact(newest);
             return null;
         };
-        // The root is read in several ranges.
+        // Listing the root takes several requests, so the compaction falls between two of them.
         assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
         assertThatThrownBy(() -> pinned.keys().readAll(List.of(Key.of("/pin/b"))))
                 .hasMessageContaining("compacted");

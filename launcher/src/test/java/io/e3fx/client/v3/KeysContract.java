@@ -296,7 +296,7 @@ interface KeysContract extends ContractPart {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
-        // Change the key count: before etcd 3.5.13, the client has no other way to know that it must wait for events.
+        // Add a key: before etcd 3.5.13, only a changed key count makes the client keep waiting for slow events.
         put(writer, "/large/last", "v");
         List<Event> history = new ArrayList<>();
         client.past(Key.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);

@@ -15,7 +15,6 @@ import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** v3 leases. */
 interface LeaseContract extends ContractPart {
 
     @Test
@@ -79,7 +78,7 @@ interface LeaseContract extends ContractPart {
                                 .keys())
                         .containsExactly(Key.of("/app/mine/a"));
                 if (!servers().isRealEtcd()) {
-                    // Skipped on real etcd, because 3.4.23 returns a lease's keys to any user.
+                    // This check is skipped on real etcd, because 3.4.23 returns a lease's keys to any user.
                     assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);
                 }
             }

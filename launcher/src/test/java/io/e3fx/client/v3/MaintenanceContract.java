@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 interface MaintenanceContract extends ContractPart {
 
     @Test
-    @Order(2) // Measures the size of the database.
+    @Order(2) // Runs early, because it measures the size of the database.
     default void compactsDefragmentsDisarmsAndMovesTheLeader() throws Exception {
         try (V3Client client = connect()) {
             List<Endpoint> members = servers().endpoints();

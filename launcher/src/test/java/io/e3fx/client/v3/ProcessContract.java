@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ProcessContract extends ClientContract {
 
     @Test
-    @Order(1) // Expects a small database.
+    @Order(1) // Runs first, while the database is still small.
     void etcdctlRestoresASnapshot(@TempDir Path folder) throws Exception {
         assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
         try (V3Client client = connect(options().withWriting(() -> false))) {

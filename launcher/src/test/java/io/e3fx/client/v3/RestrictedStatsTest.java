@@ -23,7 +23,7 @@ class RestrictedStatsTest {
     private static final long MEMBER = 0x2e1259d415f2a040L;
 
     @Test
-    void usesResponseHeaderIfStatusRequiresRoot() throws Exception {
+    void readsStatsFromResponseHeaderIfStatusRequiresRoot() throws Exception {
         try (FakeEtcd member = new FakeEtcd(new RootOnlyMaintenance(), new Members(true));
                 V3Client client = client(member)) {
             Reply<MemberStats> reported = client.stats();
@@ -75,7 +75,7 @@ class RestrictedStatsTest {
     /** Without a quorum, serves only serializable requests. */
     private static final class Members extends ClusterGrpc.ClusterImplBase {
 
-        /** The number of a field that was added in 3.5, and that these generated messages lack. */
+        /** The protobuf number of a field that etcd 3.5 added. Our generated messages lack that field. */
         private static final int LINEARIZABLE = 1;
 
         private final boolean hasQuorum;

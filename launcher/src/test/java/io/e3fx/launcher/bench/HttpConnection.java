@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 final class HttpConnection implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 8192;
 
-    /** Longer than an election, but finite, because a paused member never responds. */
+    /** The timeout outlasts an election. It is needed because a paused member never responds. */
     private static final int TIMEOUT_MILLIS = 2000;
 
     private final Socket socket;

@@ -88,7 +88,7 @@ class TableBenchmark {
     }
 
     @Test
-    void newMembers() throws Exception {
+    void measuresStartupAndFirstWritesOfNewCluster() throws Exception {
         Both seconds = new Both();
         List<BenchResult> ours = new ArrayList<>();
         List<BenchResult> etcd = new ArrayList<>();
@@ -116,7 +116,7 @@ class TableBenchmark {
     private record Row(String name, Load load, int connections) {}
 
     @Test
-    void v3Workloads() throws Exception {
+    void measuresV3Workloads() throws Exception {
         measure(
                 ApiVersion.V3,
                 List.of(
@@ -149,7 +149,7 @@ class TableBenchmark {
     }
 
     @Test
-    void manyKeysAndRestarts() throws Exception {
+    void measuresMemoryAndRestartTimeWithManyKeys() throws Exception {
         Both megabytes = new Both();
         Both seconds = new Both();
         try (Pair pair = Pair.start("restart")) {
@@ -192,7 +192,7 @@ class TableBenchmark {
     }
 
     @Test
-    void idleMembers() throws Exception {
+    void measuresCpuAndMemoryOfIdleMembers() throws Exception {
         Both percent = new Both();
         Both megabytes = new Both();
         try (Pair pair = Pair.start("idle")) {

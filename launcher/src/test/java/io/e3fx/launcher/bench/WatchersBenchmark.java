@@ -38,7 +38,7 @@ class WatchersBenchmark {
     }
 
     @Test
-    void tenThousandWatchers() throws Exception {
+    void measuresCostOfTenThousandWatchers() throws Exception {
         measure(Program.E3FX);
         if (RealEtcdCluster.isInstalled()) {
             measure(Program.ETCD);
@@ -101,7 +101,7 @@ class WatchersBenchmark {
         return (System.nanoTime() - start) / 1e6;
     }
 
-    @SuppressWarnings("SystemOut") // The result of a benchmark.
+    @SuppressWarnings("SystemOut") // A benchmark prints its results.
     private static void printMemory(Program name, ProcessFootprint before, ProcessFootprint after) {
         System.out.printf(
                 "%s: %,d watchers: resident from %,d to %,d KiB, %.1f KiB each%s%n",
@@ -122,7 +122,7 @@ class WatchersBenchmark {
         return (bytesAfter - bytesBefore) / 1024.0 / WATCHERS;
     }
 
-    @SuppressWarnings("SystemOut") // The result of a benchmark.
+    @SuppressWarnings("SystemOut") // A benchmark prints its results.
     private static void print(Program name, Rates figures) {
         PrintStream out = System.out;
         out.printf(

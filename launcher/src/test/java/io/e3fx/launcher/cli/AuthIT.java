@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands for a local cluster that has auth enabled on one API. */
+/** Tests the commands on a local cluster that has auth enabled for only one of the two APIs. */
 @Timeout(300)
 public class AuthIT {
     @TempDir

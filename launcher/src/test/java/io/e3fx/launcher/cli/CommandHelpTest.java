@@ -35,7 +35,10 @@ class CommandHelpTest {
         return Main.commandLine(console, Map.of());
     }
 
-    /** Command lists and shell completion show only the first element of a description, so none may end mid-sentence. */
+    /**
+     * Command lists and shell completion show only the first string of a description array, so a sentence must not
+     * continue in the next string.
+     */
     @Test
     void descriptionsConsistOfWholeSentences() {
         assertThat(descriptions(line()))

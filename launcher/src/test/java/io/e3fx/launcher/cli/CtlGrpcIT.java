@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code ETCDCTL_API=3}, ctl works on real etcd where the JSON gateway does not. */
+/** Tests ctl with {@code ETCDCTL_API=3} on real etcd, in setups where the JSON gateway cannot be used. */
 class CtlGrpcIT {
 
     private static final CommandRun OK = new CommandRun(0, "OK\n", "");

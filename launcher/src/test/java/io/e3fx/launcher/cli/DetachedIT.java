@@ -59,13 +59,13 @@ class DetachedIT {
     }
 
     @Test
-    void inspectsChangesAndStopsDetachedCluster() throws Exception {
+    void commandsInspectModifyAndStopDetachedCluster() throws Exception {
         assertThat(run("status").status()).isZero();
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
         assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
         assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains(" MiB");
-        // etcd2 may have been the leader.
+        // Wait for an election, because etcd2 may have been the leader.
         ClusterFixture.await("a leader", TIMEOUT, () -> run("ps").out().matches("(?s).* Up +leader .*"));
         assertThat(run("status").status()).isEqualTo(4);
         assertThat(run("kill", "etcd2").err())
@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void membersOutliveForegroundUpCommandAndExitWhenDetachedMarkerIsDeleted() throws Exception {
+    void detachedMembersOutliveUpCommandUntilMarkerIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {

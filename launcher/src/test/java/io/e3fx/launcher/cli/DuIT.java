@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code e3fx du} and its scan on one real etcd. The tests that change the cluster come last. */
+/** Tests {@code e3fx du} on one real etcd member. The tests that change the cluster run last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DuIT {
     private static final int JOBS = 6_000;

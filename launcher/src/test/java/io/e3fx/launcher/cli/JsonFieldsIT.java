@@ -92,7 +92,7 @@ class JsonFieldsIT {
         }
     }
 
-    /** Injects one fault for all peers and one for a single peer. Only the admin API can do the latter. */
+    /** Injects one fault for all peers, and one for a single peer, which is possible only through the admin API. */
     private static void slowOne(List<MemberLayout> members) throws Exception {
         MemberLayout first = members.getFirst();
         String token = Files.readString(first.dataDirectory().resolve("member").resolve("admin-token"));

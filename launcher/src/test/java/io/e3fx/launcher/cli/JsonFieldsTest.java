@@ -75,7 +75,7 @@ class JsonFieldsTest {
     }
 
     @Test
-    void reportsOnlyLocationOfCorruptCluster() throws Exception {
+    void lsPrintsNullFieldsForCorruptCluster() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.delete(folder.resolve("cluster.json.copy"));
 

@@ -60,7 +60,7 @@ class MainTest {
 
     @Test
     void reportsUnencodableDataDirectoryInOneLine() {
-        // Java rejects NUL in a path in the same way as characters that the locale cannot encode.
+        // NUL stands in for a character that the locale cannot encode: Java rejects both with the same exception.
         CommandRun runResult = CommandRun.of(Map.of("E3FX_HOME", "/data\0"), "ps");
 
         assertThat(runResult.status()).isEqualTo(1);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A local member at its quota, which is 24 MiB here. */
+/** Tests a local member that reaches its quota, which is 24 MiB here. */
 @Timeout(300)
 class QuotaIT {
     private final HttpClient http =

@@ -97,7 +97,7 @@ class RunIT {
     }
 
     @Test
-    void signalTerminatesCommandChildrenAndCluster() throws Exception {
+    void signalTerminatesCommandWithItsChildrenAndStopsCluster() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", "tail -f /dev/null & " + SCRIPT);
         var _ = variables(run);
         List<ProcessHandle> children = run.descendants().toList();

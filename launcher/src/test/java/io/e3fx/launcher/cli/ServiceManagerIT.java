@@ -32,7 +32,7 @@ class ServiceManagerIT {
     }
 
     @Test
-    void supportsAbstractSocket() throws Throwable {
+    void memberNotifiesReadinessOnAbstractSocket() throws Throwable {
         assertNotifiesOnce("@" + UUID.randomUUID());
     }
 

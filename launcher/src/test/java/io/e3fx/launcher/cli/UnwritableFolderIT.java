@@ -76,7 +76,7 @@ class UnwritableFolderIT {
     }
 
     @Test
-    void existingClusterRemainsVisibleAndIntact() throws Exception {
+    void clusterOnReadOnlyDiskRemainsListedAndUnchanged() throws Exception {
         Path file = ClusterFixture.prepare(folder("demo")).resolve("cluster.json");
         String before = Files.readString(file);
 

@@ -86,7 +86,7 @@ class UpIT {
     }
 
     @Test
-    void rejectsSecondUpCommandAndReportsExternalShutdown() throws Exception {
+    void runningUpRejectsSecondUpAndExitsAfterDown() throws Exception {
         awaitLine(SERVING);
         assertSecondUpIsRejectedInOneLine();
 

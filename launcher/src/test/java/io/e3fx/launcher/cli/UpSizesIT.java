@@ -43,7 +43,7 @@ class UpSizesIT {
     }
 
     @Test
-    void singleMemberRestartsWithSameArgumentsAndFreshOptionRecreatesIt() throws Exception {
+    void repeatedUpKeepsDataUnlessFreshOptionIsGiven() throws Exception {
         String base = Integer.toString(ClusterFixture.freePorts(1).getFirst());
         try (ServerSocket _ = listen(Integer.parseInt(base))) {
             up("-m", "1", "-p", base);

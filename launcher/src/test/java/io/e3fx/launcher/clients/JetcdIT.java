@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("long")
 class JetcdIT {
-    /** jetcd renews on a half-second timer, which leaves a shorter lease no time for a stall. */
+    /** jetcd renews leases on a half-second timer, so a shorter lease could expire if the machine stalls briefly. */
     private static final long TTL_SECONDS = 4;
 
     @TempDir
@@ -223,7 +223,7 @@ class JetcdIT {
                                 .build(),
                         response -> response.getEvents().forEach(_ -> end.complete(System.nanoTime())));
         Queue<Long> renewals = new ConcurrentLinkedQueue<>();
-        // The TTL runs from the grant, so nothing slow may come between it and the first renewal.
+        // The TTL starts with the grant, so do nothing slow between the grant and the first renewal.
         long lease = grant(client, TTL_SECONDS);
         try (CloseableClient _ = client.getLeaseClient()
                 .keepAlive(

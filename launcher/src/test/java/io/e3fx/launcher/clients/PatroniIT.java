@@ -59,7 +59,6 @@ class PatroniIT {
 
     private record Deployment(LocalCluster cluster, V2Client client, PatroniNode one, PatroniNode two) {}
 
-    /** The steps of a test on a running Patroni pair. */
     private interface Scenario {
         void play(Deployment deployment) throws Exception;
     }
@@ -78,8 +77,8 @@ class PatroniIT {
     }
 
     /**
-     * When Patroni is idle, no watch event follows the expiry of the primary's lease, so the expiry event must reach
-     * the replica at once.
+     * The member must send the event for the primary's expired lease at once. While Patroni is idle, no later event
+     * would push it to the replica.
      */
     @Test
     void idlePairFailsOverWithV3Api() throws Exception {

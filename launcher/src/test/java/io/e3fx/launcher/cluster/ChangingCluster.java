@@ -232,7 +232,7 @@ public final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** False also while the member is not listening yet. */
+    /** Returns whether the member is healthy. A member that is not listening yet counts as unhealthy. */
     static boolean isHealthy(V2Client client) throws InterruptedException {
         try {
             return client.health().value() == Health.HEALTHY;

@@ -153,7 +153,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void busyPeerPortPreventsStartAndNamesItsHolder() throws Exception {
+    void busyPeerPortFailsStartWithErrorNamingPortHolder() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         Path twin = Files.createDirectories(clusters.resolve("twin"));
         Files.copy(folder.resolve("cluster.json"), twin.resolve("cluster.json"));
@@ -181,7 +181,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void creationRacingWithDeletionCompletesOrIsRejected() throws Exception {
+    void creatingClusterDuringItsDeletionSucceedsOrIsRejected() throws Exception {
         Path folder = clusters.resolve("a");
         ClusterSpec spec = ClusterSpec.of(1, freeBase());
         try (ExecutorService other = Executors.newSingleThreadExecutor()) {

@@ -89,7 +89,7 @@ class DetachedClusterTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void ignoresBusyPortsOfDeadMembers() throws Exception {
+    void busyPortsOfDeadMemberBlockOnlyItsOwnStart() throws Exception {
         Process member = new ProcessBuilder("sleep", "60").start();
         MemberPorts taken = cluster.readStatus().layout().member("etcd2").ports();
         try (ServerSocket _ = listen(taken.clientPort());

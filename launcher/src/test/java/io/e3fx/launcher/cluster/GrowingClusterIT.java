@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
 class GrowingClusterIT {
-    /** Skips the five seconds for which all members must be connected before each change. */
+    /** Allows membership changes at once. By default, all members must first have been connected for five seconds. */
     private static final String AT_ONCE = "--strict-reconfig-check=false";
 
     @TempDir

@@ -83,7 +83,7 @@ class LocalClusterIT {
                 "a leader",
                 TIMEOUT,
                 () -> !events(ClusterEvent.LeaderKnown.class).isEmpty());
-        // A stall may cause another election, but each leader is reported once.
+        // A busy machine may cause another election, but the same leader is never reported twice in a row.
         assertThat(events(ClusterEvent.LeaderKnown.class).stream().gather(Gatherers.windowSliding(2)))
                 .allSatisfy(successive -> assertThat(successive).doesNotHaveDuplicates());
         assertThat(events)
@@ -228,7 +228,7 @@ class LocalClusterIT {
     }
 
     @Test
-    void minorityKeepsRunningUntilOthersAreStarted() throws Exception {
+    void memberWithoutQuorumKeepsRunningUntilOthersStart() throws Exception {
         startAll();
         cluster.stop();
         List<Integer> ports = Stream.of("etcd2", "etcd3")

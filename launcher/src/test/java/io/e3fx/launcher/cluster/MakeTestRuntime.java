@@ -25,7 +25,7 @@ public final class MakeTestRuntime {
             -XX:Tier0InvokeNotifyFreqLog=7
             """;
 
-    /** Enough to load the classes; the method profiles are not used. */
+    /** A short training run, which only has to load the classes, because tests do not use the method profiles. */
     private static final Training TRAINING = new Training(Duration.ofMillis(50));
 
     private MakeTestRuntime() {}

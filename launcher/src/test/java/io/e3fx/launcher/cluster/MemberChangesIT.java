@@ -62,7 +62,7 @@ class MemberChangesIT {
     void nextStartCompletesInterruptedChanges() throws Exception {
         write("etcd1", "yes");
 
-        // Crashed right after recording the addition.
+        // Simulate a crash right after the addition was recorded.
         restartWith(joining("etcd4"));
         assertSettled("etcd1", "etcd2", "etcd3", "etcd4");
         assertThat(read("etcd4")).isEqualTo("yes");
@@ -70,12 +70,12 @@ class MemberChangesIT {
                 .contains(new ClusterEvent.Added(
                         "etcd4", cluster.layout().member("etcd4").endpoint()));
 
-        // Crashed after recording the removal, but before sending it to the cluster.
+        // Simulate a crash after the removal was recorded, but before it was sent to the cluster.
         restartWith(beginning("etcd4", new Unfinished.Leaving(id("etcd4"))));
         assertSettled("etcd1", "etcd2", "etcd3");
         assertThat(folder.resolve("etcd4.etcd")).doesNotExist();
 
-        // Crashed after removing the member, but before deleting its data.
+        // Simulate a crash after the member was removed, but before its data was deleted.
         String id = id("etcd2");
         ClusterRecord.Entry wiping = beginning("etcd2", new Unfinished.Wiping(id));
         try (V2Client client = new V2Client(List.of(cluster.layout().endpoints().getFirst()))) {

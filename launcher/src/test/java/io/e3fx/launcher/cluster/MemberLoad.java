@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Writes and watches through many members concurrently, and records the acknowledged writes and received events. */
 final class MemberLoad implements AutoCloseable {
-    /** Slow enough for a watcher that fetches one event at a time. */
+    /** The pause between writes, which lets a watcher keep up although it fetches one event at a time. */
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(30);
 
     static final String DIRECTORY = "/load";

@@ -54,7 +54,7 @@ class MemberStartIT {
         cluster.start();
         cluster.awaitReady(TIMEOUT);
 
-        // Interrupted before the member was added to the cluster.
+        // The addition was interrupted before the cluster had accepted the member.
         cluster.put(joining);
         assertStartCompletesChange();
 

@@ -69,7 +69,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void managedMembersExitWithOwner() {
+    void ownedMemberGetsFlagsToExitWithItsOwner() {
         assertThat(command().owned())
                 .containsSubsequence(command().arguments())
                 .endsWith("--exit-on-stdin-close", "--stay-file", "/data/default/stay", "--fault-injection");

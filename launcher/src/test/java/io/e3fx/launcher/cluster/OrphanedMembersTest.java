@@ -126,7 +126,7 @@ class OrphanedMembersTest {
     }
 
     @Test
-    void failedOpenReleasesAdoptedMembers() throws Exception {
+    void failedOpenLeavesRunningMembersForNextOwner() throws Exception {
         files.markDetached();
         Files.createDirectories(folder.resolve("orders").resolve("in the way"));
         Queue<ClusterEvent> first = new ConcurrentLinkedQueue<>();

@@ -126,7 +126,7 @@ final class GatewayComparison {
         return switch (got) {
             case JsonValue.Text(var text)
             when pattern.startsWith("<ttl:") ->
-                // e3fx may respond within the first second, so the TTL can be one higher.
+                // Accept a TTL one second higher, because e3fx may respond before the first second has passed.
                 names.matchesNumber(pattern, text) || names.matchesNumber(pattern, "" + (Long.parseLong(text) - 1));
             case JsonValue.Text(var text) -> names.matches(pattern, text);
             case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.matches(pattern, digits);
@@ -141,7 +141,7 @@ final class GatewayComparison {
                         () -> add(where + ": " + name + " is missing")));
         Optional<JsonValue> message = got.field("message");
         ((JsonValue.Fields) got).values().forEach((name, value) -> {
-            // These fields vary between gateway versions; e3fx sends all of them, to support every client.
+            // Allow these extra fields. They vary between gateway versions, and e3fx sends all to support every client.
             boolean isKnownTwice = (name.equals("error") && Optional.of(value).equals(message))
                     || name.equals("grpc_code")
                     || name.equals("http_code");

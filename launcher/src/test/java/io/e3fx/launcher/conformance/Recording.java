@@ -103,7 +103,6 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
         }
     }
 
-    /** Reads one case. */
     static Recording of(JsonValue json) {
         return new Recording(
                 json.text("name", ""),

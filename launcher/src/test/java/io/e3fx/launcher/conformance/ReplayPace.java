@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 final class ReplayPace {
 
-    /** Case ttl-renewed-survives has the least time to spare: 0.6 s. */
+    /** The tolerated lag. The most time-sensitive recording, ttl-renewed-survives, fails at a lag of 0.6 s. */
     private static final Duration MAX_LAG = Duration.ofMillis(500);
 
     private static final int MAX_REPLAYS = 3;
@@ -28,7 +28,7 @@ final class ReplayPace {
         this.nanoTime = nanoTime;
     }
 
-    /** Plays a recording that depends on TTLs. Starts over only if the replay both differs and fell behind. */
+    /** Plays a recording that depends on TTLs. Retries if the responses differ and the replay ran too slowly. */
     List<String> playOnSchedule(Steps recording) throws InterruptedException {
         for (int replay = 1; ; replay++) {
             waitedNanos = 0;
@@ -42,13 +42,13 @@ final class ReplayPace {
         }
     }
 
-    /** Only oversleeping counts as lag. */
+    /** Sleeps for the given time. Only the time slept beyond it counts as lag. */
     void sleep(Duration time) throws InterruptedException {
         waitedNanos += time.toNanos();
         Thread.sleep(time);
     }
 
-    /** Waiting for events does not count as lag. */
+    /** Runs a step that waits for events. Its duration does not count as lag. */
     List<String> await(Steps step) throws InterruptedException {
         long startNanos = nanoTime.getAsLong();
         List<String> differences = step.play();

@@ -7,7 +7,6 @@ import java.util.List;
 
 /** The outcome of a replayed request. */
 sealed interface ReplayedResponse {
-    /** A complete response. */
     record Whole(Head head, byte[] body) implements ReplayedResponse {
         /** Decodes the body, replacing invalid UTF-8 with U+FFFD. */
         String text() {

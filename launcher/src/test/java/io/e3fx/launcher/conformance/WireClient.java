@@ -36,7 +36,6 @@ final class WireClient implements AutoCloseable {
     /** A header in its original case. */
     record Header(String name, String value) {}
 
-    /** The status and headers of a response. */
     record Head(int status, List<Header> headers) {
         /** Returns the value of the first header with this name, ignoring case, or an empty string. */
         String value(String name) {
@@ -98,7 +97,7 @@ final class WireClient implements AutoCloseable {
         return request.append("\r\n").append(body).toString();
     }
 
-    /** UTF-8, but {@code U+DC80} to {@code U+DCFF} stand for the single bytes 0x80 to 0xff. */
+    /** Encodes the text as UTF-8, except that {@code U+DC80} to {@code U+DCFF} become the bytes 0x80 to 0xff. */
     static byte[] bytes(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         text.codePoints().forEach(c -> {
@@ -145,7 +144,6 @@ final class WireClient implements AutoCloseable {
         return head;
     }
 
-    /** Reads the whole body. */
     byte[] body() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         for (int octet = read(); octet >= 0; octet = read()) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class EtcdctlV3ComparisonIT {
 
-    /** Starts a cluster. */
     @FunctionalInterface
     private interface Start {
         Server start(Path folder, int size, Security security) throws Exception;

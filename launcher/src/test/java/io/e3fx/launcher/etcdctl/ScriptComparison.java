@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 /** Compares the outcomes of a script with the reference outcomes. Stateless. */
 final class ScriptComparison {
 
-    /** The program that produced the outcomes. */
     enum Program {
         ETCDCTL,
         OURS

@@ -12,10 +12,8 @@ import java.util.Optional;
 /** Plays a script with one program against one server. Confined to one thread. */
 final class ScriptPlayer {
 
-    /** A running command. */
     interface Running {
 
-        /** Returns the output so far. */
         String out();
 
         /** Simulates Ctrl+C. */
@@ -24,7 +22,6 @@ final class ScriptPlayer {
         ProgramOutcome await() throws Exception;
     }
 
-    /** Starts a command. */
     @FunctionalInterface
     interface Program {
         Running start(List<String> words, Map<String, String> environment, String input) throws IOException;

@@ -175,7 +175,7 @@ final class Server implements AutoCloseable {
         member.relay().close();
     }
 
-    /** Waits until the members that are up know a leader that is up, or until they know none. */
+    /** Waits until each running member reports a running leader, or no leader if {@code isThere} is false. */
     void awaitLeader(boolean isThere) throws Exception {
         for (V2Client member : membersUp()) {
             ClusterFixture.await(
@@ -213,7 +213,7 @@ final class Server implements AutoCloseable {
         return up;
     }
 
-    /** Waits until each member accepts an addition, which requires that its own peers have been connected for 5 s. */
+    /** Waits until each member accepts membership changes, which it does 5 s after connecting to its peers. */
     void awaitChangesAccepted() throws Exception {
         for (V2Client member : membersUp()) {
             List<URI> spare = List.of(URI.create("http://127.0.0.1:" + FreePorts.next()));

@@ -221,7 +221,7 @@ class CrossSiteRequestsIT {
     }
 
     @Test
-    void handlesOptionsAndOriginOnlyReadsLikeEtcd() throws Exception {
+    void servesOptionsRequestAndReadWithOnlyOriginHeaderLikeEtcd() throws Exception {
         Response options = response(usual, new Sent("OPTIONS", "/v2/keys", "", ""), own(usual));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");

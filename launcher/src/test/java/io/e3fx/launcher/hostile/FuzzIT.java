@@ -46,13 +46,13 @@ class FuzzIT {
      */
     private static final long WARM_UP = 1_000;
 
-    /** The allowed heap growth, for the keys and the event history, whose entries are at most about 50 kB each. */
+    /** The allowed heap growth. It covers the keys and the event history, at up to about 50 kB per entry. */
     private static final long MORE_HEAP_KILOBYTES = 96 << 10;
 
     /** 384 MiB of heap, plus at most the same amount for the JVM, threads and buffers. */
     private static final long MAX_RESIDENT_KILOBYTES = 768 << 10;
 
-    /** The thread pools of Jetty and the JVM may still grow to their limits. */
+    /** The allowed number of new threads, because the pools of Jetty and the JVM may still grow to their limits. */
     private static final long MORE_THREADS = 12;
 
     /** Allows for the health check's connections, and for an additional log file after a snapshot. */

@@ -30,7 +30,7 @@ final class Parts {
                 : oneOf("OPTIONS", "PATCH", "TRACE", "CONNECT", "get", "PUTX", "M-SEARCH", "X".repeat(50));
     }
 
-    /** Returns a request target on which the method is harmless. */
+    /** Returns a request target to which the given HTTP method can be sent without harming the member. */
     String target(String method) {
         if (random.nextInt(6) > 0) {
             String path = "/v2/keys/fine" + path();

@@ -58,7 +58,7 @@ final class RawConnection {
             }
             return true;
         } catch (IOException _) {
-            return false; // the server has responded and closed the connection
+            return false; // The server has responded and closed the connection.
         }
     }
 
@@ -74,7 +74,7 @@ final class RawConnection {
         } catch (SocketTimeoutException e) {
             throw new IOException("still open, after " + FuzzedRequest.readable(all.toByteArray()), e);
         } catch (SocketException _) {
-            return all.toByteArray(); // the server closed before it had read everything
+            return all.toByteArray(); // The server closed the connection before it had read the whole request.
         }
         return all.toByteArray();
     }

@@ -166,9 +166,9 @@ final class Checker {
     }
 
     /**
-     * Attributes each unacknowledged revision to a request with an unknown outcome, or to a lease expiry. Taking the
-     * first match is safe: requests that match the same revision are deletes of the same key, so they are
-     * interchangeable for later revisions too.
+     * Attributes each unacknowledged revision to a request with an unknown outcome, or to a lease expiry. Several
+     * requests can match one revision only if they all delete the same key. Such requests are interchangeable, so it is
+     * safe to take the first match.
      */
     private void checkUnacknowledgedRevisions() {
         List<Operation> unknown = new ArrayList<>(history.operations());

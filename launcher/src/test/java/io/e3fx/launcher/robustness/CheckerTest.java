@@ -293,7 +293,7 @@ class CheckerTest {
     }
 
     @Test
-    void comparesHashesOfTheSameRevisions() {
+    void detectsHashMismatchOnlyAtSameRevisionAndCompaction() {
         hashes.addAll(List.of(new Hash("m1", 6, 0, 1), new Hash("m2", 6, 0, 1), new Hash("m2", 6, 4, 2)));
         assertViolations();
         hashes.add(new Hash("m3", 6, 0, 3));

@@ -68,6 +68,5 @@ record History(
         }
     }
 
-    /** A response to HashKV. */
     record Hash(String member, long revision, long compactRevision, int hash) {}
 }

@@ -38,7 +38,7 @@ import java.util.function.IntFunction;
  * Thread-safe.
  */
 final class Recorder implements AutoCloseable {
-    /** Short, so that a paused or partitioned member keeps getting new requests. */
+    /** The request timeout. It is short, so that a paused or partitioned member keeps getting new requests. */
     private static final long DEADLINE_SECONDS = 2;
 
     private final long originNanos = System.nanoTime();

@@ -54,7 +54,7 @@ final class Workload implements AutoCloseable {
     private final AtomicLong acknowledgedPuts = new AtomicLong();
     private volatile boolean stopped;
 
-    /** Records the history's log. Compactions never go beyond this watcher's revision. */
+    /** The watcher that supplies the event log of the {@link History}. No compaction goes beyond its revision. */
     private final Watcher logWatcher;
 
     Workload(Recorder recorder, SplittableRandom random) {
@@ -146,7 +146,6 @@ final class Workload implements AutoCloseable {
         return history(List.copyOf(leases));
     }
 
-    /** What was recorded so far. */
     History history(List<Long> remainingLeases) {
         return recorder.history(
                 logWatcher.events(),

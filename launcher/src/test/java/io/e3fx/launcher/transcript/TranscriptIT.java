@@ -80,7 +80,7 @@ class TranscriptIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             cluster.start();
             cluster.awaitReady(ClusterFixture.TIMEOUT);
-            // Setting the cluster version takes an index too.
+            // Wait until the cluster version is set, because that write also consumes an index.
             Line version = new Line(WRITER, "GET", "/version", "", "");
             ClusterFixture.await(
                     "the cluster version",

@@ -33,7 +33,7 @@ final class Checklist {
     private final List<String> notes = new ArrayList<>();
     private Item leader = new Item(Step.WAITING, "leader election");
 
-    /** Adds a waiting line for each member that is not listed yet. */
+    /** Adds a line in the waiting state for each member that is not listed yet. */
     void begin(ClusterLayout layout) {
         for (MemberLayout member : layout.members()) {
             items.putIfAbsent(member.name(), new Item(Step.WAITING, member.name()));

@@ -118,7 +118,7 @@ public final class LsCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The text of a state in the table. Scripts depend on the JSON values, so those are never reworded. */
+    /** Returns the table's wording for a JSON state. The JSON value cannot change, because scripts depend on it. */
     private static String label(String state) {
         return switch (state) {
             case "damaged" -> "corrupt";

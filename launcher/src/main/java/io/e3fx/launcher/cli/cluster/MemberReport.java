@@ -33,7 +33,7 @@ record MemberReport(
         Optional<MemberFaults> faults)
         implements MemberPoller.Claim {
 
-    /** A healthy local member responds within milliseconds. */
+    /** The timeouts are short, because a healthy local member responds within milliseconds. */
     private static final ClientLimits LIMITS =
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
@@ -60,14 +60,14 @@ record MemberReport(
                 return new MemberReport(seen, report.isServing(), Optional.of(indexed), faults);
             }
         } catch (EtcdException _) {
-            // Report what is known: the member has stopped responding, or guests may not read.
+            // Return the partial report: the member has stopped responding, or reads require a login.
         }
         return report;
     }
 
     /**
-     * Returns the keyspace without auth if auth is enabled for only one of v2 and v3. Queries the leader, or else any
-     * ready member.
+     * If auth is enabled for only one of the v2 and v3 keyspaces, returns the name of the other. Queries the leader, or
+     * else any member that has responded.
      */
     static Optional<String> unprotectedKeyspace(List<MemberReport> members) throws InterruptedException {
         Optional<MemberReport> source = MemberPoller.leader(members)

@@ -65,12 +65,12 @@ public final class RunCommand implements Callable<Integer> {
     private static final int COMMAND_NOT_STARTED = 127;
     private static final int INTERRUPTED = 130;
 
-    /** The grace period before SIGTERM. The command may already have received the signal through its process group. */
+    /** The wait before SIGTERM is sent to the command, which may already be exiting on the signal that we received. */
     private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
 
     /**
-     * The longer grace period on a terminal, where the signal is most likely Ctrl+C and the command is already cleaning
-     * up.
+     * The wait before SIGTERM on a terminal. It is longer, because the command has probably received Ctrl+C too and is
+     * already cleaning up.
      */
     private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
 
@@ -116,7 +116,7 @@ public final class RunCommand implements Callable<Integer> {
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {
-                return INTERRUPTED; // An interrupt can surface as a failed file operation.
+                return INTERRUPTED; // The interrupt may have caused this exception by aborting a file operation.
             }
             throw new CommandFailure(CLUSTER_FAILED, "cannot start the cluster: " + e.getMessage());
         } catch (InterruptedException _) {

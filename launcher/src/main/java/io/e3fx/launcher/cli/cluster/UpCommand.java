@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
         })
 public final class UpCommand implements Callable<Integer> {
 
-    /** Long enough for one member to replay a long log while the others are ready. Startup usually takes seconds. */
+    /** Startup usually takes seconds, but one member may still be replaying a long log when the others are ready. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
@@ -200,7 +200,7 @@ public final class UpCommand implements Callable<Integer> {
         try {
             report.storage(known.storage(known.readStatus()));
         } catch (ClusterException _) {
-            // A corrupt cluster.json must not stop running members.
+            // Skip the report: failing over a corrupt cluster.json would stop the running members.
         }
     }
 

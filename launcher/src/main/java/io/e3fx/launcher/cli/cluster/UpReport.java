@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 public final class UpReport implements ClusterListener {
 
-    // Ctrl+C reaches the members too, so a member's exit is reported only if no shutdown begins within this time.
+    // How long to delay reporting a member's exit, in case it was caused by a Ctrl+C that also ends this process.
     private static final int INTERRUPT_GRACE_MILLIS = 500;
     private static final String ETCDCTL_DEFAULT_ENDPOINT = "http://127.0.0.1:2379";
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -139,7 +139,7 @@ public final class UpReport implements ClusterListener {
         return event instanceof ClusterEvent.Died || event instanceof ClusterEvent.Paused;
     }
 
-    /** Returns whether the event is an intermediate step that a more informative event soon follows. */
+    /** Returns whether the event is a minor startup step, which is soon followed by a more informative event. */
     private static boolean isIntermediate(ClusterEvent event) {
         return event instanceof ClusterEvent.PortsAssigned || event instanceof ClusterEvent.Listening;
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The completion script for bash. It also works in bash 3.2, which cannot switch to file name completion. */
+/** The completion script for bash. It also works in bash 3.2, but does not complete file names there. */
 record BashScript(Completion completion) {
 
     List<String> lines() {

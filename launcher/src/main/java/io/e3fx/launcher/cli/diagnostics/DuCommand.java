@@ -177,7 +177,7 @@ public final class DuCommand implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** A cluster takes precedence over a file of the same name. */
+    /** Returns the cluster argument as a path if it denotes a file. A cluster of the same name takes precedence. */
     private Optional<Path> fileInPlaceOfName() {
         return cluster.name()
                 .filter(name -> !ClusterName.isValid(name)

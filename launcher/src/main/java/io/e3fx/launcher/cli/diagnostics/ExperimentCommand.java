@@ -30,7 +30,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx experiment [NAME]}. */
+/** {@code e3fx experiment [NAME]}: runs a failure experiment, or lists the experiments. */
 @Command(
         name = "experiment",
         description = {

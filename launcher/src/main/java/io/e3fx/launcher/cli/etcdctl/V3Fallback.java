@@ -63,7 +63,7 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
             if (value.isEmpty() && !option.get().typeInfo().isBoolean() && next < arguments.size()) {
                 value = "=" + arguments.get(next++);
             }
-            if (!name.equals("--no-sync")) { // v3 never syncs.
+            if (!name.equals("--no-sync")) { // The v3 commands never discover members, so drop this option.
                 translated.add(OPTIONS.getOrDefault(name, name) + value);
             }
         }

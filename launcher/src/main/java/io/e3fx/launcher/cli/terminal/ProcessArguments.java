@@ -30,7 +30,7 @@ public final class ProcessArguments {
         }
     }
 
-    /** Decodes the trailing arguments of a NUL-separated command line, which has one char per byte, as UTF-8. */
+    /** Decodes the last arguments of {@code commandLine} as UTF-8. It is NUL-separated and has one char per byte. */
     static List<String> last(String commandLine, List<String> arguments) {
         List<String> all = Arrays.asList(commandLine.split("\0", -1));
         int end = all.size() - 1;

@@ -155,7 +155,7 @@ public final class MachineCheck {
             StorageStatus storage = cluster.storage(cluster.readStatus());
             return storage.alarms().stream().map(storage::alarm).toList();
         } catch (ClusterException _) {
-            // The cluster does not exist yet, or its file is corrupt, which the port check reports.
+            // The cluster does not exist yet, or its file is corrupt. The port check reports a corrupt file.
             return List.of();
         }
     }
@@ -223,7 +223,7 @@ public final class MachineCheck {
         try {
             return ClusterHome.portsOfOtherClusters(cluster.folder());
         } catch (IOException _) {
-            // The directory check reports this.
+            // The directory check reports this error.
             return OtherClusterPorts.NONE;
         }
     }

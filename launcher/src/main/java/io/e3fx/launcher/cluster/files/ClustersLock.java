@@ -16,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ClustersLock implements AutoCloseable {
 
-    /** No cluster can have this name. */
+    /** The lock file's name. It is not a valid cluster name, so it cannot clash with a cluster's directory. */
     private static final String FILE = ".lock";
 
     /** The lock is normally held for milliseconds, but longer while a cluster is being deleted. */

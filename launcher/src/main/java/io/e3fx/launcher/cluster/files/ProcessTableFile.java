@@ -84,7 +84,7 @@ public final class ProcessTableFile {
             System.getLogger(ProcessTableFile.class.getName())
                     .log(System.Logger.Level.WARNING, "member status may be out of date: " + e.getMessage());
         } catch (IOException _) {
-            // The file is only informational, and the members themselves report a full disk.
+            // Ignore the failure: the file is only informational, and the members themselves report a full disk.
         }
     }
 }

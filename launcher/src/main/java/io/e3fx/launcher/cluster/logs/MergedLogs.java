@@ -16,7 +16,7 @@ public final class MergedLogs {
 
     private record Source(LogTail tail, String prefix) {}
 
-    /** A line without a timestamp, as in a stack trace, inherits that of the preceding line. */
+    /** A log line. If it has no timestamp, as in a stack trace, {@code time} is taken from the preceding line. */
     private record Line(String time, String text) {}
 
     private interface Read {
@@ -24,9 +24,9 @@ public final class MergedLogs {
     }
 
     /**
-     * With more than one member, each line is prefixed with its member's name.
+     * Creates the merged view. If there are several logs, each line is prefixed with its member's name.
      *
-     * @param decoration maps a member's position and its prefix to the prefix as it is shown
+     * @param decoration styles a prefix, given the member's index and the plain prefix
      */
     public MergedLogs(List<LogTail> logs, BiFunction<Integer, String, String> decoration) {
         int widest = logs.stream().mapToInt(log -> log.member().length()).max().orElse(0);

@@ -22,10 +22,10 @@ public record OwnerLink(int port, String secret) {
 
     private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(2);
 
-    /** Even a busy owner responds to a greeting immediately. */
+    /** The timeout for a ping. It is short, because even a busy owner responds immediately. */
     private static final Duration GREETING_DEADLINE = Duration.ofSeconds(2);
 
-    /** Enough for a start command, which waits until the member is ready, on a slow, busy machine. */
+    /** The timeout for a command. It allows a member to start and become ready on a slow, busy machine. */
     private static final Duration RESPONSE_DEADLINE = Duration.ofMinutes(3);
 
     /**

@@ -81,7 +81,7 @@ public final class OwnerPort implements AutoCloseable {
                 free.release(MAX_CONCURRENT_COMMANDS);
             }
         } catch (IOException _) {
-            // The next owner overwrites the file.
+            // A leftover file is harmless, because the next owner overwrites it.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -37,7 +37,7 @@ final class PortHolder {
                     }
                 }
             } catch (IOException _) {
-                // Not Linux.
+                // The file cannot be read, as on systems other than Linux.
             }
         }
         return sockets.isEmpty() ? Optional.empty() : holderOf(sockets);

@@ -30,18 +30,18 @@ import java.util.stream.IntStream;
  */
 public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shifts) {
 
-    /** Alternative ports keep the last digit: 2379, 2389, 2399. */
+    /** The distance between the ports that are tried if a port is taken: 2379, 2389, 2399. */
     private static final int STEP = 10;
 
     /**
-     * The number of candidates above the requested port. Keeps the third member below the ephemeral range, which starts
-     * at 32768.
+     * How many ports above the requested port are tried. This limit keeps the third member's default ports below the
+     * ephemeral range, which starts at 32768.
      */
     private static final int MAX_STEPS = 35;
 
     /**
-     * The number of candidates below the requested port, which are tried next. Allows at least 127 clusters near the
-     * default ports.
+     * How many ports below the requested port are tried once the higher ports are exhausted. This is enough for at
+     * least 127 clusters near the default ports.
      */
     private static final int MAX_STEPS_DOWN = 100;
 
@@ -83,7 +83,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         for (String member : starting) {
             MemberPorts current = ports(stored, member);
             if (!probe.isFree(current.peerPort())) {
-                continue; // The member cannot start, see PeerPort.
+                continue; // The member cannot start without its peer port; PeerPort reports that.
             }
             int own = cluster.entry(member).preferredClientPort();
             int clientPort = own != current.clientPort() && planner.isFreeForAll(own)
@@ -139,7 +139,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         /** The first wanted port that belongs to another cluster. */
         private Optional<Integer> others = Optional.empty();
 
-        /** Creates a planner for a new cluster. A port requested by one member is never another's fallback. */
+        /** Creates a planner for a new cluster. The members' requested ports are never used as fallbacks. */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, Map<String, MemberPorts> wanted) {
             this.probe = probe;
             this.otherPorts = otherPorts;

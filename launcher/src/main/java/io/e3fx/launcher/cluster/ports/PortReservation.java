@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class PortReservation implements AutoCloseable {
 
-    /** All blocks are below the ephemeral range, where an outgoing connection could take a port. */
+    /** All blocks lie below the ephemeral range, so that no outgoing connection can take a reserved port. */
     private static final int FIRST_PORT = 10_000;
 
     private static final int BLOCK_PORTS = 100;

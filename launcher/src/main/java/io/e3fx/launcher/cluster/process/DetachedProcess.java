@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Shields a child process from the signals of this process's terminal. */
 public final class DetachedProcess {
-    /** For systems without setsid, such as macOS. Ignored signals stay ignored across exec, and in the JVM. */
+    /** Replaces setsid on systems such as macOS. Signals that the shell ignores stay ignored in the JVM it execs. */
     static final List<String> IGNORING_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "e3fx");
 

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class PauseGuard implements AutoCloseable {
 
-    /** Closing the guard kills the shell, so EOF on the pipe can only mean that this process was killed. */
+    /** Sends SIGCONT at EOF. EOF always means that this process died, because a normal close kills the shell first. */
     private static final String SCRIPT = "read -r _ || [ -e \"$2\" ] || kill -CONT \"$1\"";
 
     private final Process shell;
@@ -23,7 +23,7 @@ public final class PauseGuard implements AutoCloseable {
     /**
      * Starts guarding the process.
      *
-     * @param detachedMarker the detached marker; while it exists, a paused member remains paused
+     * @param detachedMarker while this file exists, a paused member remains paused
      * @throws IOException if the shell cannot be started
      */
     public static PauseGuard over(long pid, Path detachedMarker) throws IOException {

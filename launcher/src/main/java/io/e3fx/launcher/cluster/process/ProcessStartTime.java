@@ -14,8 +14,8 @@ final class ProcessStartTime {
     private static final Path PROC = Path.of("/proc");
 
     /**
-     * The index of the start time (field 22) counted from the state (field 3). Counting starts there because the
-     * preceding program name may contain any character.
+     * The offset of the start time (field 22 of {@code /proc/PID/stat}) from the state (field 3). Fields are counted
+     * from the state, because the program name before it may contain any character.
      */
     private static final int START_TIME = 22 - 3;
 

@@ -18,7 +18,6 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
         members = List.copyOf(members);
     }
 
-    /** Creates a layout with default settings. */
     public ClusterLayout(Path folder, List<MemberLayout> members) {
         this(folder, members, ClusterSettings.NONE);
     }
@@ -49,7 +48,6 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                 .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
     }
 
-    /** Returns the members' client endpoints. */
     public List<Endpoint> endpoints() {
         return members.stream().map(MemberLayout::endpoint).toList();
     }

@@ -32,7 +32,7 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             String name, MemberPorts ports, int preferredClientPort, Origin origin, Optional<Unfinished> unfinished) {
 
         public Entry {
-            // The name is used in file names.
+            // Validate the name, because it becomes part of file names.
             if (!ClusterName.isValid(name)) {
                 throw new IllegalArgumentException("invalid member name: " + name);
             }
@@ -47,17 +47,15 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             this(name, ports, origin, Optional.empty());
         }
 
-        /** Returns a copy with the given change in progress. */
         public Entry withChange(Unfinished change) {
             return new Entry(name, ports, preferredClientPort, origin, Optional.of(change));
         }
 
-        /** Returns a copy with no change in progress. */
         public Entry withoutChange() {
             return new Entry(name, ports, preferredClientPort, origin, Optional.empty());
         }
 
-        /** Returns the entry of a new member, with the same name and ports, that has yet to join. */
+        /** Returns an entry with the same name and ports, marked as a new member that has yet to join. */
         public Entry joining() {
             return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
@@ -105,7 +103,6 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         }
     }
 
-    /** Creates a record with default settings. */
     public ClusterRecord(List<Entry> members, OptionalInt basePort) {
         this(members, basePort, ClusterSettings.NONE);
     }

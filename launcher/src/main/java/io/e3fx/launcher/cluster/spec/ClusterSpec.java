@@ -117,7 +117,7 @@ public record ClusterSpec(
         if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
             return true;
         }
-        // Files of earlier versions lack the base port.
+        // Earlier versions did not store the base port, so compare the peer ports that it would produce.
         return cluster.basePort().isEmpty()
                 && basePort.getAsInt() <= maxBasePort(cluster.members().size())
                 && peerPorts(portSequence(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
@@ -195,8 +195,9 @@ public record ClusterSpec(
     }
 
     /**
-     * Infers the preferred client port for a record of an older version, which lacks it. Busy ports were shifted by
-     * multiples of ten, so a default peer port identifies the original client port.
+     * Infers the preferred client port, which older versions did not store. The result is the port just below the peer
+     * port, if that is a default client port and the actual port differs from it by a multiple of ten. Otherwise the
+     * result is the actual port.
      */
     public static int preferredClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;

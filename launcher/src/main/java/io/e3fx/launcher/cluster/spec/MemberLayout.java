@@ -18,7 +18,6 @@ public record MemberLayout(String name, MemberPorts ports, Origin origin, Path d
         JOINED
     }
 
-    /** Returns the client endpoint. */
     public Endpoint endpoint() {
         return ports.endpoint();
     }

@@ -22,7 +22,6 @@ public record MemberPorts(int clientPort, int peerPort) {
         }
     }
 
-    /** Returns the client endpoint. */
     public Endpoint endpoint() {
         return new Endpoint(URI.create("http://127.0.0.1:" + clientPort));
     }

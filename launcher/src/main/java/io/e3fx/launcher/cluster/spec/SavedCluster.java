@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * A file from which a new cluster can be bootstrapped: an etcd snapshot or database, or the output of {@code e3fx
- * save}. The latter starts with a magic string and a format version and ends with a SHA-256 hash; only members parse
- * the content in between. Immutable.
+ * save}. A file from {@code e3fx save} starts with a magic string and a format version and ends with a SHA-256 hash;
+ * only members parse the content in between. Immutable.
  *
  * @param file the file, or an etcd data directory
  */

@@ -304,7 +304,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void ejectMarksBuildAsInUseOrWarns() throws Exception {
+    void ejectProtectsBuildFromDeletionOrWarnsIfItCannot() throws Exception {
         Path build = Files.createDirectories(home.resolve("build"));
         System.setProperty(EjectCommand.BUILD_FOLDER, build.toString());
         try {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code e3fx experiment} on one cluster that has v3 auth enabled. The app's tests run every experiment. */
+/** Tests {@code e3fx experiment} on a cluster with v3 auth enabled. The app's tests cover each experiment. */
 @Tag("long")
 @Timeout(300)
 class ExperimentIT {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which API {@code etcdctl} and {@code ctl} use. */
+/** Tests how {@code etcdctl} and {@code ctl} choose between the v2 and v3 APIs. */
 class ApiChoiceTest {
 
     private FakeGrpcMember member;
@@ -55,7 +55,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void ambiguousCommandUsesV2(String name, String api) throws IOException {
+    void usesV2ForCommandThatExistsInBothApis(String name, String api) throws IOException {
         try (FakeMember v2 = new FakeMember(
                 (_, out) -> FakeMember.write(
                         out,

@@ -68,7 +68,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void mapsThresholdsToVerdicts() {
+    void ratesMeasurementsAsOkWarnOrFailByThreshold() {
         assertThat(MachineCheck.java(25, "/jdk").verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.java(24, "/jdk").verdict()).isEqualTo(Verdict.FAIL);
         assertThat(MachineCheck.disk(Duration.ofMillis(19)).verdict()).isEqualTo(Verdict.OK);

@@ -16,7 +16,7 @@ class ProcessTableFileTest {
     @TempDir
     private Path folder;
 
-    /** The previous owner left the process running, and still observes its exit when the next owner stops it. */
+    /** An owner that has left a member running is still notified when the next owner stops that member. */
     @Test
     void closedOwnerDoesNotOverwriteNextOwnersTable() {
         ClusterFiles files = new ClusterFiles(folder);

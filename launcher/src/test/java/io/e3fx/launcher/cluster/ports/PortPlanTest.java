@@ -106,7 +106,7 @@ class PortPlanTest {
     }
 
     @Test
-    void addedMemberFollowsCustomPortsInStepsOfTen() throws Exception {
+    void addedMemberContinuesCustomPortSequenceInStepsOfTen() throws Exception {
         SequencedMap<String, MemberPorts> others = new LinkedHashMap<>();
         others.put("a", new MemberPorts(4021, 4032));
         others.put("b", new MemberPorts(4001, 4022));

@@ -77,7 +77,7 @@ class ClusterSpecTest {
     }
 
     @Test
-    void recreatesEmptyClusterWithPreviousLayout() throws Exception {
+    void keepsPreviousPortsWhenClusterIsRecreated() throws Exception {
         ClusterRecord shifted = existing(OptionalInt.of(4001), 4001, 4031, 4021);
 
         assertThat(ClusterSpec.ANY.initialRecord(Optional.of(shifted))).isEqualTo(shifted);

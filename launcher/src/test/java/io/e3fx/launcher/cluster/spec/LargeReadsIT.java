@@ -78,7 +78,7 @@ class LargeReadsIT {
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
-        // With this flag, reaching the quota would compact the deleted values before the watchers read them.
+        // Remove this flag: it would compact the deleted values near the quota, before the watchers have read them.
         command.remove("--auto-compaction-near-quota");
         // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
         command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");

@@ -24,7 +24,6 @@ final class Arguments {
         return arguments == null ? List.of() : arguments;
     }
 
-    /** The first argument. */
     static String key(List<String> arguments) throws CtlException {
         if (arguments.isEmpty()) {
             throw CtlException.arguments("key required");

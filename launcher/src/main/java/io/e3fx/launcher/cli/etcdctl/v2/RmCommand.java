@@ -67,7 +67,7 @@ final class RmCommand implements Callable<Integer> {
         });
     }
 
-    /** With a condition, a member ignores the other flags and rejects a directory. */
+    /** Removes the key. A conditional delete ignores {@code --recursive} and {@code --dir}, and rejects a directory. */
     private Reply<V2Response> remove(V2Client client, String key, Optional<Guard.Matches> condition)
             throws EtcdException, InterruptedException {
         if (condition.isPresent()) {

@@ -93,7 +93,6 @@ final class RoleCommand extends CommandGroup {
         }
     }
 
-    /** Grants or revokes a permission. */
     @FunctionalInterface
     private interface Change {
         Reply<AuthRole> of(AuthClient auth, String name, Access access, List<String> paths)

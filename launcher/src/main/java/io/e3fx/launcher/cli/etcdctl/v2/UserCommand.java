@@ -39,7 +39,6 @@ final class UserCommand extends CommandGroup {
         private List<String> names = new ArrayList<>();
     }
 
-    /** A change of a user's roles. */
     @FunctionalInterface
     private interface Change {
         Reply<User> of(AuthClient auth, String name, List<String> roles) throws EtcdException, InterruptedException;

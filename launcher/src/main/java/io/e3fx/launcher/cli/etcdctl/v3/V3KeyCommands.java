@@ -111,7 +111,7 @@ final class V3KeyCommands {
             throw unknown("bad sort target " + sortBy);
         }
         SortOrder order = switch (arguments.text(V3Flag.ORDER).toUpperCase(Locale.ROOT)) {
-            // As in etcd's client: results are in ascending key order by default.
+            // Ascending key order is the server's default, so do not request it. etcd's client does the same.
             case "ASCEND" -> target == SortTarget.KEY ? SortOrder.NONE : SortOrder.ASCEND;
             case "DESCEND" -> SortOrder.DESCEND;
             case "" -> SortOrder.NONE;

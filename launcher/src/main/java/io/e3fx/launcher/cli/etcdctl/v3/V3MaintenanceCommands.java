@@ -27,7 +27,7 @@ final class V3MaintenanceCommands {
             disarmed.addAllAlarms(session.send(V3Method.ALARM, request).getAlarmsList());
         }
         if (session.output().format() == V3Output.Format.JSON) {
-            disarmed.clearHeader(); // As in etcdctl.
+            disarmed.clearHeader(); // etcdctl omits the header here too.
         }
         print(disarmed.build(), session.output());
     }

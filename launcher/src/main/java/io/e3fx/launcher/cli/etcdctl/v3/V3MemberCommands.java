@@ -183,8 +183,8 @@ final class V3MemberCommands {
     }
 
     /**
-     * Omits Unix socket URLs. If the member has no other URLs they are kept, so that the member is reported as
-     * unhealthy instead of being skipped.
+     * Returns the URLs that are not Unix sockets. If there are none, returns all URLs, so that the member is reported
+     * as unhealthy instead of being skipped.
      */
     static List<String> clientUrls(List<String> advertised) {
         List<String> supported =

@@ -118,7 +118,7 @@ final class V3Output {
         }
     }
 
-    /** Prints an acknowledgement for which etcdctl does not support {@code -w fields}. */
+    /** Prints like {@link #done}, but rejects {@code -w fields}, which etcdctl does not support for this response. */
     void doneWithoutFields(Message response, String messageText) throws V3CommandException {
         if (format == Format.FIELDS) {
             throw unsupported();

@@ -79,7 +79,7 @@ final class V3Session implements AutoCloseable {
                 .toList();
     }
 
-    /** Logs in first, because a rejected login has its own exit status. */
+    /** Connects on first use. The login is a separate step, because a rejected login has its own exit status. */
     private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
             client = new V3Client(endpoints().stream().map(this::parse).toList(), options());

@@ -88,8 +88,8 @@ final class V3WatchCommand {
         }
         if (response.getEventsCount() > 0) {
             output.events(response);
-            // Resume after the last event, not after the header's revision, which is ahead of the events while the
-            // watch catches up.
+            // Resume after the last event. The header's revision could skip events, because it is ahead of them while
+            // the watch catches up.
             request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
         } else if (request.getStartRevision() == 0) {
             request.setStartRevision(response.getHeader().getRevision() + 1);

@@ -11,7 +11,6 @@ import java.util.Map;
 /** The exit status, standard output and standard error of a command. */
 public record CtlRun(int status, String out, String err) {
 
-    /** Runs {@code e3fx} with these arguments. */
     public static CtlRun of(String input, Map<String, String> environment, String... arguments) {
         return of(input.getBytes(StandardCharsets.UTF_8), environment, arguments);
     }

@@ -232,7 +232,7 @@ class CtlV3Test {
     }
 
     @Test
-    void keepAliveFailsOver() {
+    void keepAliveFailsOverIfMemberHasStopped() {
         member.respond(STOPPED);
         second.respond(
                 Status.OK,

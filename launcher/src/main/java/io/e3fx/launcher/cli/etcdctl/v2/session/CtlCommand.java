@@ -64,11 +64,11 @@ public final class CtlCommand implements Callable<Integer> {
 
     /** Determines how a subcommand connects and how it reports failures. */
     private enum Mode {
-        /** Key commands: detailed errors, and a separate exit status for failed requests. */
+        /** For key commands, which print detailed errors and have a separate exit status for failed requests. */
         KEYS,
-        /** Like key commands, but uses the given endpoints without discovering the other members. */
+        /** The same as {@link #KEYS}, but uses only the given endpoints and does not discover the other members. */
         GIVEN,
-        /** Member, user and role commands: brief errors. */
+        /** For member, user and role commands, which print brief errors. */
         CLUSTER
     }
 
@@ -191,7 +191,7 @@ public final class CtlCommand implements Callable<Integer> {
                 connection.advice(e).ifPresent(console.err()::println);
                 return CtlExitCode.BAD_CONNECTION;
             }
-            // As in etcdctl, continue with the given endpoints.
+            // Member discovery failed. Continue with the given endpoints, as etcdctl does.
         } catch (CtlException e) {
             console.err().println("Error:  " + e.problem());
             return CtlExitCode.BAD_CONNECTION;

@@ -30,12 +30,10 @@ public record Output(Console console, String format) {
         return format.equals(SIMPLE);
     }
 
-    /** Prints a key that was read. */
     public void read(Reply<V2Node> reply) {
         response(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
     }
 
-    /** Prints a change. */
     public void changed(Reply<V2Response> reply) {
         response(reply);
     }

@@ -98,6 +98,23 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(V2Client.class, V3Client.class);
 
+    /** The rest of the shell reaches these features through commands and links. */
+    @ArchTest
+    static final ArchRule shellNamesFeaturesOnlyInTools = noClasses()
+            .that()
+            .resideInAPackage("..shell..")
+            .and()
+            .doNotHaveSimpleName("Tools")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "..app.cluster.auth",
+                    "..app.cluster.leases",
+                    "..app.cluster.usage",
+                    "..app.console",
+                    "..app.keys.importexport",
+                    "..app.local.logs");
+
     @ArchTest
     static final ArchRule sessionDoesNotUseJavaFx = noClasses()
             .that()

@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.keys.undo.Task;
 import io.e3fx.app.page.AppCommand;
@@ -30,7 +29,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
         driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
-        run(ImportExportTool.IMPORT);
+        run(AppCommand.IMPORT);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -60,7 +59,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
         driver.expect("the key is selected", () -> driver.isInTree("/app/in"));
-        run(ImportExportTool.EXPORT);
+        run(AppCommand.EXPORT);
         driver.expect("the keys", () -> driver.shows("2 keys. Read at revision 3."));
         choose("#export-format", FileFormat.CSV);
         Path file = home.resolve("app.csv");
@@ -75,7 +74,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the file", () -> Files.exists(file));
 
         openPage(ApiVersion.V2);
-        run(ImportExportTool.IMPORT);
+        run(AppCommand.IMPORT);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.tabTo("#differences-directory");
@@ -88,7 +87,7 @@ class ImportExportWindowTest extends KitWindow {
         assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
 
         cluster.http("PUT", "/v2/keys/copy/alone", "value=1");
-        run(ImportExportTool.COMPARE);
+        run(AppCommand.COMPARE_WITH);
         driver.expect("the dialog", () -> driver.isUsable("#compare-directory"));
         driver.robot().interact(() -> {
             driver.robot().lookup("#compare-directory").queryTextInputControl().setText("/app");

@@ -2,7 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.LineFlow;
 import io.e3fx.client.Key;
@@ -43,7 +43,7 @@ class LargeDirectoryTest extends KitWindow {
         assertThat(requests).filteredOn(SentRequest.named("Txn")).hasSizeBetween(2, 12);
 
         Path file = home.resolve("big.json");
-        driver.robot().interact(() -> driver.workspace().run(ImportExportTool.EXPORT));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EXPORT));
         driver.expect("the keys", () -> driver.showsPartly("12,000 keys. Read at revision "));
         driver.robot()
                 .interact(() -> driver.robot()

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +109,11 @@ public interface ClusterControl {
 
     /** The status of a member's process; empty if there is no such local member. Does not block. */
     Optional<ProcessState> status(String member);
+
+    /** The name of the local member with this peer URL. Does not block. */
+    default Optional<String> memberAt(URI peerUrl) {
+        return Optional.empty();
+    }
 
     /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
     default Optional<IssuedCommand> lastFault(String member) {

@@ -17,6 +17,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -176,6 +177,15 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public Optional<ProcessState> status(String member) {
         return having(member).map(running -> running.status(member));
+    }
+
+    @Override
+    public Optional<String> memberAt(URI peerUrl) {
+        return current().stream()
+                .flatMap(running -> running.layout().members().stream())
+                .filter(member -> member.peerUrl().equals(peerUrl))
+                .map(MemberLayout::name)
+                .findFirst();
     }
 
     @Override

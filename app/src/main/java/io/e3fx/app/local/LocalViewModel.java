@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -236,6 +237,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 .map(state -> stopping.contains(member) && state.processId().isPresent()
                         ? new ProcessState.Stopping(state.processId().get())
                         : state);
+    }
+
+    @Override
+    public Optional<String> memberAt(URI peerUrl) {
+        return control.memberAt(peerUrl);
     }
 
     @Override

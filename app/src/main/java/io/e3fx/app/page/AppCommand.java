@@ -51,6 +51,9 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand NEW_DIRECTORY =
             new AppCommand("newDirectory", Icon.ADD_DIRECTORY, "Shortcut+Shift+N", Place.PAGE);
     public static final AppCommand NEW_IN_ORDER = new AppCommand("newInOrder", Place.PAGE);
+    public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, Place.KEYS);
+    public static final AppCommand IMPORT = new AppCommand("import", Place.KEYS);
+    public static final AppCommand COMPARE_WITH = new AppCommand("compareWith", Place.KEYS);
     public static final AppCommand FILES = new AppCommand("files", Place.PAGE);
     public static final AppCommand START_LOCAL =
             new AppCommand("startLocal", Icon.START, "Shortcut+Shift+L", Place.WINDOW);
@@ -62,31 +65,22 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand LOCAL_COPY = new AppCommand("localCopy", Icon.START, Place.PAGE);
     public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.WINDOW);
     public static final AppCommand OPEN_IN_TAB = new AppCommand("openInTab", Place.PAGE);
-    public static final AppCommand NEXT_TAB =
-            new AppCommand("nextTab", Optional.empty(), Optional.of("Ctrl+Page Down"), Place.PAGE);
-    public static final AppCommand PREVIOUS_TAB =
-            new AppCommand("previousTab", Optional.empty(), Optional.of("Ctrl+Page Up"), Place.PAGE);
+    public static final AppCommand NEXT_TAB = new AppCommand("nextTab", "Ctrl+Page Down", Place.PAGE);
+    public static final AppCommand PREVIOUS_TAB = new AppCommand("previousTab", "Ctrl+Page Up", Place.PAGE);
     public static final AppCommand PREFERENCES =
             new AppCommand("preferences", Icon.SETTINGS, "Shortcut+Comma", Place.WINDOW);
-    public static final AppCommand QUIT =
-            new AppCommand("quit", Optional.empty(), Optional.of("Shortcut+Q"), Place.WINDOW);
+    public static final AppCommand QUIT = new AppCommand("quit", "Shortcut+Q", Place.WINDOW);
     public static final AppCommand COPY_PATH = new AppCommand("copyPath", Icon.COPY, Place.PAGE);
-    public static final AppCommand COPY_VALUE =
-            new AppCommand("copyValue", Optional.empty(), Optional.of("Shortcut+Shift+C"), Place.PAGE);
-    public static final AppCommand COPY_CURL =
-            new AppCommand("copyCurl", Optional.empty(), Optional.of("Shortcut+Alt+C"), Place.PAGE);
+    public static final AppCommand COPY_VALUE = new AppCommand("copyValue", "Shortcut+Shift+C", Place.PAGE);
+    public static final AppCommand COPY_CURL = new AppCommand("copyCurl", "Shortcut+Alt+C", Place.PAGE);
     public static final AppCommand COPY_ETCDCTL = new AppCommand("copyEtcdctl", Place.PAGE);
     public static final AppCommand COPY_HTTPIE = new AppCommand("copyHttpie", Place.PAGE);
     public static final AppCommand GO_TO = new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE);
     public static final AppCommand FIND = new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE);
-    public static final AppCommand REPLACE =
-            new AppCommand("replace", Optional.empty(), Optional.of(REPLACE_KEYS), Place.PAGE);
-    public static final AppCommand FIND_NEXT =
-            new AppCommand("findNext", Optional.empty(), Optional.of("F3"), Place.PAGE);
-    public static final AppCommand FIND_PREVIOUS =
-            new AppCommand("findPrevious", Optional.empty(), Optional.of("Shift+F3"), Place.PAGE);
-    public static final AppCommand GO_TO_LINE =
-            new AppCommand("goToLine", Optional.empty(), Optional.of("Shortcut+G"), Place.PAGE);
+    public static final AppCommand REPLACE = new AppCommand("replace", REPLACE_KEYS, Place.PAGE);
+    public static final AppCommand FIND_NEXT = new AppCommand("findNext", "F3", Place.PAGE);
+    public static final AppCommand FIND_PREVIOUS = new AppCommand("findPrevious", "Shift+F3", Place.PAGE);
+    public static final AppCommand GO_TO_LINE = new AppCommand("goToLine", "Shortcut+G", Place.PAGE);
     public static final AppCommand WRAP = new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE).asToggle();
     public static final AppCommand FORMAT = new AppCommand("prettyPrint", Icon.PRETTY_PRINT, "Shift+Alt+F", Place.PAGE);
     public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE);
@@ -95,24 +89,16 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand REFRESH = new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE);
     public static final AppCommand OTHER_API = new AppCommand("otherApi", Place.PAGE);
     public static final AppCommand RECONNECT = new AppCommand("reconnect", Icon.RESTART, Place.PAGE);
-    public static final AppCommand ZOOM_IN =
-            new AppCommand("zoomIn", Optional.empty(), Optional.of("Shortcut+Plus"), Place.WINDOW);
-    public static final AppCommand ZOOM_OUT =
-            new AppCommand("zoomOut", Optional.empty(), Optional.of("Shortcut+Minus"), Place.WINDOW);
-    public static final AppCommand ZOOM_RESET =
-            new AppCommand("zoomReset", Optional.empty(), Optional.of("Shortcut+0"), Place.WINDOW);
+    public static final AppCommand ZOOM_IN = new AppCommand("zoomIn", "Shortcut+Plus", Place.WINDOW);
+    public static final AppCommand ZOOM_OUT = new AppCommand("zoomOut", "Shortcut+Minus", Place.WINDOW);
+    public static final AppCommand ZOOM_RESET = new AppCommand("zoomReset", "Shortcut+0", Place.WINDOW);
     public static final AppCommand KEYS_PAGE = new AppCommand("keysPage", Icon.KEY, "Shortcut+1", Place.RAIL);
     public static final AppCommand CLUSTER_PAGE = new AppCommand("clusterPage", Icon.CLUSTER, "Shortcut+2", Place.RAIL);
-    public static final AppCommand FOCUS_TREE =
-            new AppCommand("focusTree", Optional.empty(), Optional.of("Alt+1"), Place.PAGE);
-    public static final AppCommand FOCUS_EDITOR =
-            new AppCommand("focusEditor", Optional.empty(), Optional.of("Alt+2"), Place.PAGE);
-    public static final AppCommand FOCUS_MEMBERS =
-            new AppCommand("focusMembers", Optional.empty(), Optional.of("Alt+3"), Place.PAGE);
-    public static final AppCommand FOCUS_TOOLS =
-            new AppCommand("focusTools", Optional.empty(), Optional.of("Alt+4"), Place.PAGE);
-    public static final AppCommand FOCUS_BANNER =
-            new AppCommand("focusBanner", Optional.empty(), Optional.of("Alt+5"), Place.PAGE);
+    public static final AppCommand FOCUS_TREE = new AppCommand("focusTree", "Alt+1", Place.PAGE);
+    public static final AppCommand FOCUS_EDITOR = new AppCommand("focusEditor", "Alt+2", Place.PAGE);
+    public static final AppCommand FOCUS_MEMBERS = new AppCommand("focusMembers", "Alt+3", Place.PAGE);
+    public static final AppCommand FOCUS_TOOLS = new AppCommand("focusTools", "Alt+4", Place.PAGE);
+    public static final AppCommand FOCUS_BANNER = new AppCommand("focusBanner", "Alt+5", Place.PAGE);
     public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE).asToggle();
     public static final AppCommand STOP_LOCAL = new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
     public static final AppCommand LOAD_SAMPLES = new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);
@@ -121,8 +107,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand REVERT = new AppCommand("revert", Icon.REVERT, "Shortcut+Alt+Z", Place.PAGE);
     public static final AppCommand COMPARE =
             new AppCommand("compare", Icon.HISTORY, "Shortcut+Shift+D", Place.PAGE).asToggle();
-    public static final AppCommand RENAME =
-            new AppCommand("rename", Optional.empty(), Optional.of("Shift+F6"), Place.PAGE);
+    public static final AppCommand RENAME = new AppCommand("rename", "Shift+F6", Place.PAGE);
     public static final AppCommand MOVE_TO = new AppCommand("moveTo", Place.PAGE);
     public static final AppCommand COPY_TO = new AppCommand("copyTo", Place.PAGE);
     public static final AppCommand COPY_TO_OTHER_API = new AppCommand("copyToOtherApi", Place.PAGE);
@@ -152,6 +137,10 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
 
     public AppCommand(String name, Place place) {
         this(name, Optional.empty(), Optional.empty(), place);
+    }
+
+    public AppCommand(String name, String shortcut, Place place) {
+        this(name, Optional.empty(), Optional.of(shortcut), place);
     }
 
     /** A command that is not a toggle. */

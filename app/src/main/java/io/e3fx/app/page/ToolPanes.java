@@ -38,21 +38,11 @@ public final class ToolPanes extends BorderPane {
     private final BorderPane head = new BorderPane();
     private final Banners banners;
     private final List<PaletteAction> places = new ArrayList<>();
-    private final Map<String, Consumer<String>> selectors = new HashMap<>();
+    private final Map<Class<?>, Consumer<Link>> links = new HashMap<>();
     private final String paletteGroup;
     private final Drawer drawer;
     private final Deck pages;
     private final Deck sections;
-
-    /**
-     * Creates the Keys page, which is shown first, and the Cluster page.
-     *
-     * @param keys the content of the Keys page above its drawer
-     * @param divider that content's share of the height while the drawer is open
-     */
-    public ToolPanes(Region keys, double divider, Texts texts) {
-        this(keys, divider, true, texts);
-    }
 
     /** Creates the Keys page and, optionally, the Cluster page. */
     public ToolPanes(Region keys, double divider, boolean hasClusterPage, Texts texts) {
@@ -147,17 +137,6 @@ public final class ToolPanes extends BorderPane {
         }
     }
 
-    /** Shows a page or section with one of its items selected, such as a lease or a member's log. */
-    public void open(String id, String item) {
-        open(id);
-        selectors.getOrDefault(id, _ -> {}).accept(item);
-    }
-
-    /** Sets how a page or section selects the item that it is opened with. */
-    public void onSelect(String id, Consumer<String> select) {
-        selectors.put(id, select);
-    }
-
     /** Brings the Keys page forward, ready to take the focus. */
     public void showKeys() {
         if (!showsKeys()) {
@@ -194,6 +173,15 @@ public final class ToolPanes extends BorderPane {
     /** Returns one action to open each page, section and pane. */
     public List<PaletteAction> paletteActions() {
         return List.copyOf(places);
+    }
+
+    /** Opens the link. Does nothing if this cluster lacks the feature. */
+    public void follow(Link link) {
+        links.getOrDefault(link.getClass(), _ -> {}).accept(link);
+    }
+
+    public <L extends Link> void onLink(Class<L> type, Consumer<L> open) {
+        links.put(type, link -> open.accept(type.cast(link)));
     }
 
     private void offer(String id, String title) {

@@ -28,7 +28,7 @@ class ToolPanesTest {
     /** Uses a separate stage, because resizing the shared one would affect later tests. */
     @Start
     void start(Stage shared) {
-        panes = new ToolPanes(new StackPane(), 0.55, Texts.load());
+        panes = new ToolPanes(new StackPane(), 0.55, true, Texts.load());
         panes.add("test", "Test", Icon.INFO, content);
         page = new BorderPane(panes);
         Stage stage = new Stage();
@@ -68,7 +68,7 @@ class ToolPanesTest {
             keys.setDividerPositions(0.25, 0.75);
             SplitPane.setResizableWithParent(tree, false);
             SplitPane.setResizableWithParent(details, false);
-            ToolPanes fresh = new ToolPanes(keys, 0.55, Texts.load());
+            ToolPanes fresh = new ToolPanes(keys, 0.55, true, Texts.load());
             fresh.add("test", "Test", Icon.INFO, new StackPane());
             page.setCenter(fresh);
             fresh.open("test");

@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -55,6 +56,7 @@ public final class AccountsTool implements Tool {
         view = Optional.of(new AccountsView(page, poll, accounts.user(), this::start));
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
         commands.on(OPEN, () -> panes.open(ID));
+        panes.onLink(Link.SignIn.class, _ -> ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
         page.scope().add(poll::close);
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
@@ -66,13 +68,6 @@ public final class AccountsTool implements Tool {
                         || page.cluster().statusProperty().get().isOutage()
                 ? List.of()
                 : creations);
-    }
-
-    /** Prompts for a user name and password without opening the Access page. */
-    public static void signIn(Page page) {
-        Optional<ClusterAccounts> found = page.session().accounts();
-        found.ifPresent(accounts ->
-                new AccountsTool(page, accounts).ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
     }
 
     /** etcd commits a Raft entry for each user or role that is read, so the poll reads about one per second at most. */
@@ -114,8 +109,10 @@ public final class AccountsTool implements Tool {
                                 isRejected
                                         ? page.text("accounts.SIGN_IN.refused", input.name())
                                         : page.describe(failure)));
-                        // The changes before the failed one were applied.
-                        view.ifPresent(_ -> poll.refresh());
+                        if (action != Action.SIGN_IN) {
+                            // The changes before the failed one were applied.
+                            poll.refresh();
+                        }
                     });
         });
     }

@@ -9,6 +9,7 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -43,7 +44,7 @@ public final class OverviewTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        MembersView table = new MembersView(page, members, member -> panes.open("logs", member));
+        MembersView table = new MembersView(page, members, member -> panes.follow(new Link.MemberLog(member)));
         Optional<MaintenanceView> maintenance = page.session()
                 .maintenance()
                 .map(operations ->

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.leases;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -49,11 +50,6 @@ public final class LeasesTool implements Tool {
         commands.on(OPEN, () -> panes.open(ID));
     }
 
-    /** Opens the page with this lease selected. */
-    public static void show(ToolPanes panes, long lease) {
-        panes.open(ID, Long.toString(lease));
-    }
-
     private void addUnsupported(CommandTable commands, ToolPanes panes) {
         EmptyState empty = new EmptyState();
         Button other = commands.bind(
@@ -71,7 +67,10 @@ public final class LeasesTool implements Tool {
         });
         StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
         badge.bind(model.keptAliveProperty().map(ids -> ids.isEmpty() ? "" : Texts.number(ids.size())));
-        panes.onSelect(ID, lease -> view.select(Long.parseLong(lease)));
+        panes.onLink(Link.Lease.class, lease -> {
+            panes.open(ID);
+            view.select(lease.id());
+        });
         page.scope().add(model::close);
     }
 

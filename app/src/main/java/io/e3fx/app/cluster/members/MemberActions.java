@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,11 @@ public interface MemberActions {
 
     /** The state of the member's process; empty unless the member is local. */
     Optional<ProcessState> process(String member);
+
+    /** The name of the local member with this peer URL. Does not block. */
+    default Optional<String> memberAt(URI peerUrl) {
+        return Optional.empty();
+    }
 
     /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
     default Optional<IssuedCommand> lastFault(String member) {

@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -29,7 +30,7 @@ public final class MemberPaletteTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         MemberCommandRunner runner = new MemberCommandRunner(
                 members,
-                member -> panes.open("logs", member),
+                member -> panes.follow(new Link.MemberLog(member)),
                 page.host()::window,
                 page.context().texts());
         commands.offer(() -> members.cardsProperty().get().stream()

@@ -80,7 +80,9 @@ public final class MembersViewModel {
     /** Applies the newest of the given poll results. */
     public void accept(List<ObservedCluster> views) {
         faults.set(actions.faults());
-        ObservedCluster newest = views.getLast()
+        ObservedCluster seen = views.getLast();
+        ObservedCluster newest = new ObservedCluster(
+                        seen.members().stream().map(this::withLocalName).toList(), seen.failure())
                 .withPartitioned(faults.get().stream()
                         .filter(InjectedFault::isolates)
                         .map(InjectedFault::member)
@@ -94,5 +96,17 @@ public final class MembersViewModel {
     /** Refreshes the process states. */
     public void refresh() {
         accept(List.of(cluster.get()));
+    }
+
+    /** The cluster learns a member's name only when it first starts, but its process is controlled by name. */
+    private ObservedMember withLocalName(ObservedMember member) {
+        if (member.observedState() != ObservedMember.ObservedState.UNSTARTED) {
+            return member;
+        }
+        return member.route().peerUrls().stream()
+                .flatMap(url -> actions.memberAt(url).stream())
+                .findFirst()
+                .map(member::named)
+                .orElse(member);
     }
 }

@@ -26,8 +26,7 @@ public final class SnapshotStrip extends HBox {
      *
      * @param compare the command that compares keys with another tab
      */
-    public SnapshotStrip(
-            SnapshotSummary snapshot, CommandTable commands, AppCommand compare, Banners banners, Texts texts) {
+    public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, Banners banners, Texts texts) {
         Label file = Nodes.label(texts.get("snapshot.file", snapshot.path()), "banner-title");
         file.setId("snapshot-file");
         file.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
@@ -50,7 +49,7 @@ public final class SnapshotStrip extends HBox {
                 .addAll(
                         words,
                         restore,
-                        button(Icon.COPY, compare, commands, texts),
+                        button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
                         button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
         getStyleClass().add("strip");
         Banner laterWrites = new Banner();

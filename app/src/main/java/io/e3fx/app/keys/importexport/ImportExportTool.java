@@ -6,6 +6,7 @@ import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
@@ -14,7 +15,6 @@ import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.Key;
-import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Planner.Scope;
@@ -26,19 +26,15 @@ import java.util.function.Function;
 /** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
 public final class ImportExportTool implements Tool {
 
-    public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, AppCommand.Place.KEYS);
-
-    public static final AppCommand IMPORT = new AppCommand("import", AppCommand.Place.KEYS);
-
-    /** Compares a directory with another one. */
-    public static final AppCommand COMPARE = new AppCommand("compareWith", AppCommand.Place.KEYS);
-
     private final Page page;
     private final OperationCommands operations;
 
     public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, TasksViewModel> tasks) {
         return Feature.of(
-                (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of)), EXPORT, IMPORT, COMPARE);
+                (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of)),
+                AppCommand.EXPORT,
+                AppCommand.IMPORT,
+                AppCommand.COMPARE_WITH);
     }
 
     private ImportExportTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
@@ -49,9 +45,13 @@ public final class ImportExportTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.scope().add(operations::close);
-        commands.on(EXPORT, this::export)
-                .on(IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
-                .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
+        panes.onLink(Link.Restore.class, link -> {
+            panes.showKeys();
+            restore(link.snapshot(), link.paths());
+        });
+        commands.on(AppCommand.EXPORT, this::export)
+                .on(AppCommand.IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
+                .on(AppCommand.COMPARE_WITH, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {
             commands.on(AppCommand.RESTORE_KEYS, () -> showRestore(page.cluster(), operations.selected()));
@@ -63,7 +63,7 @@ public final class ImportExportTool implements Tool {
      *
      * @param paths the keys and directories to restore; empty for the whole snapshot
      */
-    public void restore(ShownCluster snapshot, List<Key> paths) {
+    private void restore(ShownCluster snapshot, List<Key> paths) {
         ConnectionSettings here = page.session().access();
         if (here.has(Trait.TEXT_PATHS)) {
             page.host().warn(page.text("restoreKeys.v2"));

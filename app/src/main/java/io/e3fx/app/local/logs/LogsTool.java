@@ -5,6 +5,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -39,7 +40,10 @@ public final class LogsTool implements Tool {
             LogsViewModel logs = new LogsViewModel(local, page.context().background());
             page.scope().add(logs::close);
             panes.addClusterSection(ID, page.text("logs.title"), new LogsView(page, logs, members));
-            panes.onSelect(ID, member -> logs.select(Optional.of(member)));
+            panes.onLink(Link.MemberLog.class, log -> {
+                panes.open(ID);
+                logs.select(Optional.of(log.member()));
+            });
             commands.on(OPEN, () -> panes.open(ID));
         }
     }

@@ -11,9 +11,6 @@ import java.util.List;
  */
 public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, Report report) {
 
-    /** The route of a member that responds at its advertised URL. */
-    static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), List.of(), Report.NONE);
-
     public MemberRoute {
         advertised = List.copyOf(advertised);
         peerUrls = List.copyOf(peerUrls);

@@ -37,59 +37,6 @@ public record ObservedMember(
         MemberRoute route)
         implements MemberPoller.Claim {
 
-    /** A member that is reached at the URL that it advertises. */
-    public ObservedMember(
-            String id,
-            String name,
-            Optional<URI> clientUrl,
-            ObservedState observedState,
-            OptionalLong raftTerm,
-            OptionalLong raftIndex,
-            OptionalLong etcdIndex,
-            Optional<Duration> latency,
-            Optional<Instant> downSince,
-            boolean isLearner,
-            Optional<Maintenance.Status> status) {
-        this(
-                id,
-                name,
-                clientUrl,
-                observedState,
-                raftTerm,
-                raftIndex,
-                etcdIndex,
-                latency,
-                downSince,
-                isLearner,
-                status,
-                MemberRoute.DIRECT);
-    }
-
-    /** A voting member whose database is unknown. */
-    public ObservedMember(
-            String id,
-            String name,
-            Optional<URI> clientUrl,
-            ObservedState observedState,
-            OptionalLong raftTerm,
-            OptionalLong raftIndex,
-            OptionalLong etcdIndex,
-            Optional<Duration> latency,
-            Optional<Instant> downSince) {
-        this(
-                id,
-                name,
-                clientUrl,
-                observedState,
-                raftTerm,
-                raftIndex,
-                etcdIndex,
-                latency,
-                downSince,
-                false,
-                Optional.empty());
-    }
-
     @Override
     public boolean isLeader() {
         return observedState == ObservedState.LEADER;
@@ -105,9 +52,17 @@ public record ObservedMember(
         return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
     }
 
+    public ObservedMember named(String other) {
+        return with(other, observedState);
+    }
+
     ObservedMember with(ObservedState other) {
+        return with(name, other);
+    }
+
+    private ObservedMember with(String otherName, ObservedState other) {
         return new ObservedMember(
-                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
+                id, otherName, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
                 route);
     }
 

@@ -2,7 +2,6 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.events.EventsTool;
-import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.undo.ChangesTool;
@@ -42,7 +41,7 @@ final class Availability {
             AppCommand.TTL,
             AppCommand.WRITE,
             AppCommand.DELETE,
-            ImportExportTool.IMPORT,
+            AppCommand.IMPORT,
             ChangesTool.UNDO,
             ChangesTool.REDO);
     private static final List<AppCommand> NOT_FOR_SNAPSHOTS = List.of(
@@ -96,7 +95,7 @@ final class Availability {
         ObservableValue<Boolean> isPresent = cluster.sourceProperty().map(source -> !source.isPast());
         require(
                 isPresent,
-                ImportExportTool.COMPARE,
+                AppCommand.COMPARE_WITH,
                 AppCommand.COPY_TO_CLUSTER,
                 AppCommand.COPY_TO_OTHER_API,
                 SearchTool.EXPIRING);

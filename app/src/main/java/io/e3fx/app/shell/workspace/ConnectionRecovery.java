@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.cluster.auth.AccountsTool;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
@@ -18,11 +17,13 @@ import javafx.stage.Window;
 final class ConnectionRecovery {
 
     private final Page page;
+    private final Runnable signIn;
     private final Runnable replacePage;
     private boolean hasPrompted;
 
-    ConnectionRecovery(Page page, Runnable replacePage) {
+    ConnectionRecovery(Page page, Runnable signIn, Runnable replacePage) {
         this.page = page;
+        this.signIn = signIn;
         this.replacePage = replacePage;
     }
 
@@ -34,7 +35,7 @@ final class ConnectionRecovery {
         }
         if (status.needsLogin() && !hasPrompted) {
             hasPrompted = true;
-            AccountsTool.signIn(page);
+            signIn.run();
         }
         status.rollback().ifPresent(this::reload);
     }

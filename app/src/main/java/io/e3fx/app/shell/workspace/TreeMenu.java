@@ -3,7 +3,6 @@ package io.e3fx.app.shell.workspace;
 import io.e3fx.app.keys.browser.KeyTreeView;
 import io.e3fx.app.keys.browser.TreeClipboard;
 import io.e3fx.app.keys.browser.TreeDrops;
-import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
@@ -128,8 +127,8 @@ final class TreeMenu {
                 item(SearchTool.BELOW),
                 new SeparatorMenuItem(),
                 item(AppCommand.RESTORE_KEYS),
-                item(ImportExportTool.COMPARE),
-                item(ImportExportTool.EXPORT),
+                item(AppCommand.COMPARE_WITH),
+                item(AppCommand.EXPORT),
                 new SeparatorMenuItem(),
                 item(AppCommand.COPY_PATH),
                 item(AppCommand.COPY_VALUE),

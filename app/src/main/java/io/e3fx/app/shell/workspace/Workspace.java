@@ -1,7 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.cluster.auth.AccountsTool;
-import io.e3fx.app.cluster.leases.LeasesTool;
 import io.e3fx.app.cluster.members.MemberStrip;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.connect.snapshot.SnapshotStrip;
@@ -10,7 +8,6 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
 import io.e3fx.app.keys.editor.TtlPane;
 import io.e3fx.app.keys.editor.TtlViewModel;
-import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
@@ -19,10 +16,10 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Safeguard;
-import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
@@ -77,7 +74,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final WritePermissions permissions;
     private final KeysSplit split;
     private final ToolPanes panes;
-    private final List<Tool> tools;
     private final OperationCommands operations;
     private final SearchTool search;
     private final TabCommands tabs;
@@ -119,10 +115,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 host::startLocalCluster,
                 cluster.session()::reconnect,
                 host::showOtherCluster,
-                () -> AccountsTool.signIn(page),
+                () -> follow(new Link.SignIn()),
                 () -> commands.run(AppCommand.REFRESH),
                 context);
-        recovery = new ConnectionRecovery(page, host::showOtherCluster);
+        recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), host::showOtherCluster);
         treePane = new TreePane(cluster, counts, commands, search, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
@@ -148,12 +144,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.setStrip(cluster.session()
                 .snapshotSummary()
-                .<Node>map(
-                        snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, banners(), texts))
+                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, banners(), texts))
                 .orElseGet(this::strip));
         banners().add(Banners.Source.CONNECTION, stale.banner());
-        tools = Tools.of(page, cluster);
-        tools.forEach(tool -> tool.addTo(commands, panes));
+        Tools.of(page, cluster).forEach(tool -> tool.addTo(commands, panes));
         commands.offer(panes::paletteActions);
 
         setCenter(panes);
@@ -304,18 +298,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
                     List<Key> keys = operations.selected();
-                    host.onOtherCluster(this, other -> other.restore(cluster, keys));
+                    host.onOtherCluster(this, other -> other.follow(new Link.Restore(cluster, keys)));
                 });
-    }
-
-    /** Runs on the destination page, so that its journal records the restored keys. */
-    private void restore(ClusterViewModel snapshot, List<Key> keys) {
-        panes.showKeys();
-        for (Tool tool : tools) {
-            if (tool instanceof ImportExportTool exchange) {
-                exchange.restore(snapshot, keys);
-            }
-        }
     }
 
     private TtlPane ttlPane(PageContext context) {
@@ -327,15 +311,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
         TtlPane pane =
                 new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
-        cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
+        cluster.session()
+                .leases()
+                .ifPresent(leases -> pane.showLeases(leases, context.background(), id -> follow(new Link.Lease(id))));
         if (isSnapshot()) {
             pane.showStoredTtl();
         }
         return pane;
-    }
-
-    private void showLease(long id) {
-        LeasesTool.show(panes, id);
     }
 
     private void register(PagesHost host) {
@@ -430,6 +412,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         } else {
             panes.drawer().focusPane();
         }
+    }
+
+    private void follow(Link link) {
+        panes.follow(link);
     }
 
     private void showStatus(ConnectionStatus now) {

@@ -15,6 +15,7 @@ import io.e3fx.app.session.members.MemberRoute;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
@@ -230,7 +231,7 @@ class ObservationsTest {
     }
 
     private ObservedMember member(String name, ObservedState observedState, long raftIndex) {
-        return new ObservedMember(
+        return ObservedMembers.of(
                 "id-" + name,
                 name,
                 Optional.of(URI.create("https://" + name + ":2379")),

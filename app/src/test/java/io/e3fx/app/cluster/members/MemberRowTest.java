@@ -3,8 +3,8 @@ package io.e3fx.app.cluster.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import java.util.List;
@@ -24,7 +24,7 @@ class MemberRowTest {
     private static String database(OptionalLong quota) {
         OptionalLong none = OptionalLong.empty();
         var status = new Maintenance.Status("3.5.30", 1024, 512, none, false, List.of());
-        var member = new ObservedMember(
+        var member = ObservedMembers.of(
                 "1",
                 "m1",
                 Optional.empty(),

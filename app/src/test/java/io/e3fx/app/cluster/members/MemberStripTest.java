@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import java.time.Duration;
@@ -108,7 +109,7 @@ class MemberStripTest {
     }
 
     private static ObservedMember member(String name, ObservedMember.ObservedState observedState) {
-        return new ObservedMember(
+        return ObservedMembers.of(
                 name,
                 name,
                 Optional.empty(),

@@ -11,6 +11,7 @@ import io.e3fx.app.cluster.members.MembersViewModel.Card;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -252,7 +253,7 @@ class HistoryTest {
         for (ObservedState observedState : observedStates) {
             String name = "m" + members.size();
             OptionalLong index = OptionalLong.of(revision);
-            members.add(new ObservedMember(
+            members.add(ObservedMembers.of(
                     name + idSuffix,
                     name,
                     Optional.empty(),

@@ -15,6 +15,7 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Subscriptions;
@@ -159,7 +160,7 @@ class TimelineViewTest {
 
     private static ObservedMember member(String name, ObservedState observedState) {
         OptionalLong one = OptionalLong.of(1);
-        return new ObservedMember(
+        return ObservedMembers.of(
                 name, name, Optional.empty(), observedState, one, one, one, Optional.empty(), Optional.empty());
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.session.maintenance;
 
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
@@ -60,7 +61,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
 
     static ObservedMember member(
             int number, ObservedMember.ObservedState observedState, long revision, boolean isLearner) {
-        return new ObservedMember(
+        return ObservedMembers.of(
                 Integer.toHexString(number),
                 "etcd" + number,
                 Optional.of(URI.create("http://127.0.0.1:" + number)),

@@ -65,7 +65,7 @@ class ObservedClusterTest {
     }
 
     private static ObservedMember learner(ObservedState observedState, long raftIndex) {
-        return new ObservedMember(
+        return ObservedMembers.of(
                 "l",
                 "l",
                 Optional.empty(),
@@ -98,7 +98,7 @@ class ObservedClusterTest {
     }
 
     private static ObservedMember member(String name, ObservedState observedState, long term) {
-        return new ObservedMember(
+        return ObservedMembers.of(
                 name,
                 name,
                 Optional.of(URI.create("http://" + name + ":2379")),

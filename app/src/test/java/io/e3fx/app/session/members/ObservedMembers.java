@@ -1,0 +1,69 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.maintenance.Maintenance;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Creates members that are reached at their advertised URLs. */
+public final class ObservedMembers {
+
+    private ObservedMembers() {}
+
+    /** A member that is reached at the URL that it advertises. */
+    public static ObservedMember of(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            ObservedState observedState,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince,
+            boolean isLearner,
+            Optional<Maintenance.Status> status) {
+        return new ObservedMember(
+                id,
+                name,
+                clientUrl,
+                observedState,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                isLearner,
+                status,
+                new MemberRoute(MemberRoute.Kind.ADVERTISED, List.of(), List.of(), MemberRoute.Report.NONE));
+    }
+
+    /** A voting member whose database is unknown. */
+    public static ObservedMember of(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            ObservedState observedState,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince) {
+        return of(
+                id,
+                name,
+                clientUrl,
+                observedState,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                false,
+                Optional.empty());
+    }
+}

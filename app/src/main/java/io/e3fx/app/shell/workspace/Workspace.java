@@ -160,7 +160,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
-        new Availability(page, cluster, commands).install(counts, permissions, host.liveTabCountProperty());
+        new CommandRules(page, cluster, commands).install(counts, permissions, host.liveTabCountProperty());
 
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));

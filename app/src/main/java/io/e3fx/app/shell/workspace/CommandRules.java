@@ -23,7 +23,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /** The rules that decide which key commands of a page can run. Confined to the FX thread. */
-final class Availability {
+final class CommandRules {
 
     private static final List<AppCommand> WRITES = List.of(
             AppCommand.NEW_KEY,
@@ -59,7 +59,7 @@ final class Availability {
     private final ClusterViewModel cluster;
     private final CommandTable commands;
 
-    Availability(Page page, ClusterViewModel cluster, CommandTable commands) {
+    CommandRules(Page page, ClusterViewModel cluster, CommandTable commands) {
         this.page = page;
         this.cluster = cluster;
         this.commands = commands;

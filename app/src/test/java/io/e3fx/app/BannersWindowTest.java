@@ -114,11 +114,11 @@ class BannersWindowTest extends KitWindow {
         driver.expect("the value", () -> driver.value().equals("old"));
         driver.press(KeyCode.F2);
         driver.type("x");
-        driver.press(KeyCode.SHORTCUT, KeyCode.S);
-        driver.expect("the failed save waits", () -> driver.shows("1 more"));
+        cluster.delete("/first");
+        driver.expect("the conflict waits", () -> driver.shows("1 more"));
         assertThat(bounds("#reclaim-space")).isEqualTo(before);
         driver.robot().moveTo("#page-keys");
-        driver.expect("the failed save", () -> driver.count(".banner") == 1 && !driver.shows(ALARM));
+        driver.expect("the conflict", () -> driver.count(".banner") == 1 && !driver.shows(ALARM));
     }
 
     @Test

@@ -76,7 +76,8 @@ class LocalFaultsTest extends KitWindow {
         }
         driver.advance(Duration.ofSeconds(5));
         driver.expect("the banner", () -> driver.showsPartly("A different cluster is responding"));
-        driver.click("#save");
+        assertThat(driver.isUsable("#save")).isFalse();
+        driver.robot().interact(driver.workspace().editor()::save);
         driver.expect("rejected", () -> driver.shows("Not saved"));
         assertThat(driver.shows("Live")).isFalse();
         assertThat(other.http("GET", "/v2/keys/k", "")).contains("\"value\":\"theirs\"");
@@ -141,7 +142,8 @@ class LocalFaultsTest extends KitWindow {
         assertThat(driver.count("#banners .banner.danger")).isEqualTo(1);
         assertThat(driver.shows("Live")).isFalse();
         edit("mine");
-        driver.click("#save");
+        assertThat(driver.isUsable("#save")).isFalse();
+        driver.robot().interact(driver.workspace().editor()::save);
         driver.advance(Duration.ofSeconds(55));
         driver.expect("the save fails", () -> driver.shows("Not saved"));
 
@@ -173,6 +175,7 @@ class LocalFaultsTest extends KitWindow {
         control.executeCommand(fault);
         driver.advance(Duration.ofSeconds(5));
         driver.expect(finding, () -> driver.shows(finding) && !driver.showsPartly("network"));
+        assertThat(driver.count(".tab-problem.degraded")).isEqualTo(fault instanceof ClusterCommand.Pause ? 1 : 0);
         driver.click("#members-" + command + "-m2");
         driver.advance(Duration.ofSeconds(5));
         driver.expect("recovered", () -> !driver.shows(finding) && driver.count(".member-chip.follower") == 2);

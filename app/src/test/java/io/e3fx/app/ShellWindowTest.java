@@ -76,6 +76,61 @@ class ShellWindowTest extends KitWindow {
         driver.expect("the reason", () -> driver.showsToast("read-only"));
     }
 
+    @Test
+    void lastingOutageDisablesWritesButNotDrafts() {
+        put("/app/a", "");
+        connect();
+        driver.reveal("/app/a");
+        AppCommand[] all = {AppCommand.EDIT, AppCommand.NEW_KEY, AppCommand.DELETE, AppCommand.HISTORY};
+        assertThat(enabled(all)).containsExactly(all);
+        cluster.member("m1").kill();
+        driver.advance(Duration.ofSeconds(2));
+        assertThat(enabled(all)).containsExactly(all);
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(enabled(all)).containsExactly(AppCommand.EDIT);
+        driver.open("leases");
+        assertThat(driver.isUsable("#leases-grant")).isFalse();
+
+        driver.choose(AppCommand.EDIT);
+        driver.type("x");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        driver.expect("the reason", () -> driver.showsToast("cluster is unavailable"));
+        cluster.member("m1").start();
+        driver.advance(Duration.ofSeconds(10));
+        driver.click("#save");
+        assertThat(get("/app/a")).isEqualTo("x");
+    }
+
+    @Test
+    void nospaceDisablesOnlyPuts() {
+        put("/app/a", "text");
+        connect();
+        driver.reveal("/app/a");
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        expectBadge("NOSPACE");
+        assertThat(enabled(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.TTL, AppCommand.EDIT, AppCommand.DELETE))
+                .containsExactly(AppCommand.EDIT, AppCommand.DELETE);
+    }
+
+    @Test
+    void historyRestoresOnlyAfterThePaletteAllowsChanges() {
+        put("/app/a", "first");
+        put("/app/a", "second");
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.reveal("/app/a");
+        driver.choose(AppCommand.HISTORY);
+        driver.expect("the reason", () -> driver.count("#dialog-denial") == 1 && !driver.isUsable("#dialog-action"));
+        driver.click("#dialog-cancel");
+
+        driver.choose(AppCommand.PALETTE);
+        driver.type("Allow changes");
+        driver.press(KeyCode.ENTER);
+        assertThat(driver.menuItem(AppCommand.ALLOW_CHANGES).isVisible()).isFalse();
+        driver.choose(AppCommand.HISTORY);
+        driver.click("#dialog-action");
+        assertThat(get("/app/a")).isEqualTo("first");
+    }
+
     private List<AppCommand> enabled(AppCommand... commands) {
         driver.advance(Duration.ofSeconds(1));
         return Stream.of(commands)

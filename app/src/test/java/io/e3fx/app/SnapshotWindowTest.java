@@ -77,6 +77,21 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void restoreNeedsAnOpenCluster() throws Exception {
+        put("/a", "1");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        openSnapshot(backup);
+        driver.expect(
+                "the reason",
+                () -> driver.showsPartly("No cluster is open") && !driver.isUsable("#snapshot-restoreKeys"));
+        connect();
+        driver.robot().clickOn(driver.label("backup.db"));
+        driver.expect(
+                "enabled", () -> !driver.showsPartly("No cluster is open") && driver.isUsable("#snapshot-restoreKeys"));
+    }
+
+    @Test
     void restoresAnEarlierRevisionOfASnapshotWithItsTtls() throws Exception {
         long lease = cluster.grantLease(Duration.ofHours(1));
         long expired = cluster.grantLease(Duration.ofHours(1));

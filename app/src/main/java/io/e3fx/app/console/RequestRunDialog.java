@@ -1,6 +1,7 @@
 package io.e3fx.app.console;
 
 import io.e3fx.app.copyas.CurlParser;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.ui.Controls;
@@ -14,6 +15,8 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -36,7 +39,7 @@ final class RequestRunDialog extends RequestDialog {
     private final Label request;
     private final Label notes;
     private final Label status;
-    private Optional<RawRequest> ready = Optional.empty();
+    private final ObjectProperty<Optional<RawRequest>> ready = new SimpleObjectProperty<>(Optional.empty());
 
     RequestRunDialog(Page page, RawRequests sender, Optional<RawRequest> replayed) {
         super(
@@ -72,17 +75,19 @@ final class RequestRunDialog extends RequestDialog {
                 .getChildren()
                 .addAll(Nodes.label(ui.text("request"), "field-name"), request, notes, status, responseBody);
         content().getStyleClass().add("connect-content");
+        denyWhen(ready.map(next -> next.filter(one -> !one.isRead())
+                .flatMap(_ -> page.availability().denial(Need.MAINTAIN).getValue())));
         widen();
         onClosed(running::cancel);
     }
 
     @Override
     protected Node firstFocus() {
-        return ready.isPresent() ? action() : line;
+        return ready.get().isPresent() ? action() : line;
     }
 
     private void read(String text) {
-        ready = Optional.empty();
+        ready.set(Optional.empty());
         action().setDisable(true);
         request.setText("");
         switch (CurlParser.parse(text)) {
@@ -98,7 +103,7 @@ final class RequestRunDialog extends RequestDialog {
     }
 
     private void prepare(RawRequest next) {
-        ready = Optional.of(next);
+        ready.set(Optional.of(next));
         String body = next.bodyText().map(text -> "\n" + text).orElse("");
         String all = next.method() + " " + next.target() + body;
         request.setText(all.length() > 600 ? all.substring(0, 600) + "\u2026" : all);
@@ -108,7 +113,7 @@ final class RequestRunDialog extends RequestDialog {
     /** The effect of a raw request is unknown, so anything but a read is treated as a bulk change. */
     @Override
     protected void send() {
-        RawRequest next = ready.orElseThrow();
+        RawRequest next = ready.get().orElseThrow();
         if (next.isRead()) {
             send(next);
         } else {

@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -26,6 +28,7 @@ public final class CommandTable {
         final List<ObservableValue<Boolean>> offerConditions = new ArrayList<>();
         final List<ObservableValue<Boolean>> conditions = new ArrayList<>();
         final List<ObservableValue<Optional<String>>> denials = new ArrayList<>();
+        final ObjectProperty<Optional<String>> denial = new SimpleObjectProperty<>(Optional.empty());
         Optional<Runnable> action = Optional.empty();
 
         <T> void add(List<ObservableValue<T>> rules, ObservableValue<T> rule) {
@@ -34,15 +37,13 @@ public final class CommandTable {
         }
 
         void update() {
-            offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
-            enabled.set(
-                    offered.get() && denial().isEmpty() && conditions.stream().allMatch(ObservableValue::getValue));
-        }
-
-        Optional<String> denial() {
-            return denials.stream()
+            denial.set(denials.stream()
                     .flatMap(reason -> reason.getValue().stream())
-                    .findFirst();
+                    .findFirst());
+            offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
+            enabled.set(offered.get()
+                    && denial.get().isEmpty()
+                    && conditions.stream().allMatch(ObservableValue::getValue));
         }
     }
 
@@ -75,7 +76,7 @@ public final class CommandTable {
             beforeRun.accept(command);
             entry.action.orElseThrow().run();
         } else if (entry.offered.get()) {
-            entry.denial().ifPresent(onDenied);
+            entry.denial.get().ifPresent(onDenied);
         }
         return entry.offered.get();
     }
@@ -106,6 +107,11 @@ public final class CommandTable {
     public <N extends Node> N bind(AppCommand command, N control) {
         control.disableProperty().bind(enabledProperty(command).not());
         return control;
+    }
+
+    /** The first reason given to {@link #denyWhen} that applies. */
+    public ObservableValue<Optional<String>> denialProperty(AppCommand command) {
+        return entry(command).denial;
     }
 
     /** Whether a toggle is on. */

@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -48,6 +49,11 @@ public record ConnectionStatus(
     /** Whether the connection is lost. A watch that is only denied does not count, as other requests may succeed. */
     public boolean isOutage() {
         return state == State.STALE && !needsLogin();
+    }
+
+    /** The colour of a page that is not up to date, wherever that is shown. */
+    public Banner.Tone tone() {
+        return state == State.STALE ? Banner.Tone.DANGER : Banner.Tone.WARNING;
     }
 
     /** The revision rollback that ended the connection, if any. */

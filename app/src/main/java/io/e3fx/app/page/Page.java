@@ -25,6 +25,10 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
         return cluster.session();
     }
 
+    public Availability availability() {
+        return safeguard.availability();
+    }
+
     public Controls controls(String feature) {
         return new Controls(context.texts(), feature);
     }

@@ -1,8 +1,8 @@
 package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PopoverButton;
@@ -14,17 +14,16 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
-import javafx.beans.binding.BooleanExpression;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.util.Subscription;
 
 /**
  * Marks a read-only or production cluster with chips, and confirms dangerous changes. The client enforces
@@ -32,31 +31,34 @@ import javafx.util.Subscription;
  */
 public final class Safeguard {
 
-    private final ConnectionWriteRule writeRule;
     private final String address;
     private final ShownCluster cluster;
     private final PageContext context;
     private final PageHost host;
     private final HBox chips;
-    private final BooleanBinding areWritesBlocked;
-    private final ReadOnlyBooleanWrapper isReadOnly = new ReadOnlyBooleanWrapper();
+    private final Availability availability;
+    private final BooleanProperty isReadOnly = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyBooleanWrapper areKeysReadOnly = new ReadOnlyBooleanWrapper();
 
-    /** Creates the safeguard; {@link #follow} updates it once the cluster responds. */
-    public Safeguard(ShownCluster cluster, PageContext context, PageHost host) {
-        this.writeRule = cluster.session().writeRule();
+    public Safeguard(ShownCluster cluster, Availability availability, PageContext context, PageHost host) {
+
         this.address = cluster.session().access().endpoints().getFirst().authority()
                 + cluster.session().access().sshSuffix();
         this.cluster = cluster;
         this.context = context;
         this.host = host;
 
-        areKeysReadOnly.bind(isReadOnly.or(cluster.guardStateProperty().isEqualTo(KubernetesGuard.State.GUARDING)));
-        areWritesBlocked = Bindings.createBooleanBinding(
-                () -> areKeysReadOnly.get() || cluster.source().isPast(), areKeysReadOnly, cluster.sourceProperty());
+        this.availability = availability;
+        isReadOnly.bind(availability.denied(Need.MAINTAIN));
         chips = createChips();
-        refresh();
+    }
+
+    /** Adds the actions of the chips as commands. */
+    public void register(CommandTable commands) {
+        commands.on(AppCommand.ALLOW_CHANGES, this::allow)
+                .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
+        commands.offerWhen(AppCommand.ALLOW_CHANGES, isReadOnly.or(isGuard(KubernetesGuard.State.GUARDING)));
+        commands.offerWhen(AppCommand.PROTECT_KEYS, isGuard(KubernetesGuard.State.LIFTED));
     }
 
     /** The chips for the member strip. Each opens a popover that explains it. */
@@ -64,29 +66,13 @@ public final class Safeguard {
         return chips;
     }
 
-    /** Whether keys may not be changed: the connection is read-only, or they are Kubernetes keys. */
-    public ReadOnlyBooleanProperty keysReadOnlyProperty() {
-        return areKeysReadOnly.getReadOnlyProperty();
-    }
-
-    /** Whether keys are read-only, or the page shows a past revision. */
-    public BooleanExpression writesBlocked() {
-        return areWritesBlocked;
-    }
-
-    /** Whether the connection allows no change at all, including maintenance and accounts. */
-    public ReadOnlyBooleanProperty readOnlyProperty() {
-        return isReadOnly.getReadOnlyProperty();
+    Availability availability() {
+        return availability;
     }
 
     /** Whether the cluster is marked as production. */
     public ReadOnlyBooleanProperty productionProperty() {
         return isProduction.getReadOnlyProperty();
-    }
-
-    /** Keeps the read-only state up to date. */
-    public Subscription follow() {
-        return cluster.statusProperty().subscribe(_ -> refresh());
     }
 
     public void setProduction(boolean isMarked) {
@@ -95,24 +81,21 @@ public final class Safeguard {
 
     /** Whether keys may be changed; if not, the user sees a warning. */
     public boolean mayWrite() {
+        return allows(Need.DELETE);
+    }
+
+    /** Whether such an operation can run; if not, the user sees why. */
+    public boolean allows(Need need) {
+        availability.denial(need).getValue().ifPresent(this::explain);
+        return !availability.isDenied(need);
+    }
+
+    private void explain(String denial) {
         if (cluster.source().isPast()) {
-            host.warn(text("travel.readOnly"), text("travel.leave"), cluster::readLive);
-            return false;
+            host.warn(denial, text("travel.leave"), cluster::readLive);
+        } else {
+            host.warn(denial);
         }
-        return allowsOrWarns(
-                writeRule.allowsWrites() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
-    }
-
-    /** Whether operations that change no keys are allowed; if not, the user sees a warning. */
-    public boolean mayMaintain() {
-        return allowsOrWarns(writeRule.allowsWrites());
-    }
-
-    private boolean allowsOrWarns(boolean isAllowed) {
-        if (!isAllowed) {
-            host.warn(text("problem.readOnly"));
-        }
-        return isAllowed;
     }
 
     /**
@@ -176,35 +159,34 @@ public final class Safeguard {
     }
 
     private void allow() {
-        writeRule.allow();
-        refresh();
-        host.toast(text("readOnly.allowed"));
-    }
-
-    private void confirmLift() {
-        new Form(host.window(), Icon.WARNING, context.texts(), "readOnly.lift", address)
-                .destructive()
-                .confirm(cluster.kubernetesGuard()::lift);
-    }
-
-    private void refresh() {
-        isReadOnly.set(!writeRule.allowsWrites());
+        if (isReadOnly.get()) {
+            cluster.session().writeRule().allow();
+            availability.update();
+            host.toast(text("readOnly.allowed"));
+        } else {
+            new Form(host.window(), Icon.WARNING, context.texts(), "readOnly.lift", address)
+                    .destructive()
+                    .confirm(cluster.kubernetesGuard()::lift);
+        }
     }
 
     /** The read-only chip takes precedence over the Kubernetes guard's. */
+    private BooleanBinding isGuard(KubernetesGuard.State state) {
+        return isReadOnly.not().and(cluster.guardStateProperty().isEqualTo(state));
+    }
+
     private HBox createChips() {
-        var guard = cluster.guardStateProperty();
         Node unverified = chip("unchecked", Icon.WARNING, "unchecked.title", "unchecked.sentence");
         Nodes.show(unverified, cluster.session().access().isUnverified());
-        Button allow = action("allow-writing", Icon.EDIT, "readOnly.allow", this::allow);
-        Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::confirmLift);
-        Button protect =
-                action("reinstate-guard", Icon.CHECK, "readOnly.reinstate", cluster.kubernetesGuard()::reinstate);
+        Button allow = action("allow-writing", Icon.EDIT, AppCommand.ALLOW_CHANGES.text(), this::allow);
+        Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::allow);
+        Button protect = action(
+                "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.text(), cluster.kubernetesGuard()::reinstate);
         return Nodes.row(
                 "safeguards",
                 Nodes.shownWhen(
                         chip("kubernetes-guard", Icon.BOOK, "readOnly.guarded.title", "readOnly.KUBERNETES", lift),
-                        isReadOnly.not().and(guard.isEqualTo(KubernetesGuard.State.GUARDING))),
+                        isGuard(KubernetesGuard.State.GUARDING)),
                 Nodes.shownWhen(
                         chip(
                                 "guard-lifted",
@@ -212,7 +194,7 @@ public final class Safeguard {
                                 "readOnly.lifted.title",
                                 "readOnly.lifted.sentence",
                                 protect),
-                        isReadOnly.not().and(guard.isEqualTo(KubernetesGuard.State.LIFTED))),
+                        isGuard(KubernetesGuard.State.LIFTED)),
                 Nodes.shownWhen(
                         chip("read-only", Icon.BOOK, "readOnly.title", "readOnly.READ_ONLY", allow), isReadOnly),
                 unverified,

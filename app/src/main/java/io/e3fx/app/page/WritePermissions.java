@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
@@ -19,10 +20,20 @@ import javafx.util.Subscription;
  */
 public final class WritePermissions {
 
-    private static final List<AppCommand> CHANGING =
-            List.of(AppCommand.EDIT, AppCommand.DELETE, AppCommand.RENAME, AppCommand.MOVE_TO, AppCommand.TTL);
+    private static final List<AppCommand> CHANGING = List.of(
+            AppCommand.EDIT,
+            AppCommand.REPLACE,
+            AppCommand.RESTORE_KEYS,
+            AppCommand.DELETE,
+            AppCommand.RENAME,
+            AppCommand.MOVE_TO,
+            AppCommand.TTL);
     private static final List<AppCommand> CREATING =
             List.of(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER);
+
+    /** Their destination does not depend on the selection. */
+    private static final List<AppCommand> ANYWHERE = List.of(
+            AppCommand.FILES, AppCommand.LOAD_SAMPLES, AppCommand.COPY_TO, AppCommand.DUPLICATE, AppCommand.WRITE);
 
     private final ShownCluster cluster;
     private final Latest reads;
@@ -34,6 +45,11 @@ public final class WritePermissions {
     public WritePermissions(ShownCluster cluster, Background background) {
         this.cluster = cluster;
         this.reads = new Latest(background);
+    }
+
+    /** The commands that can be denied. */
+    public static List<AppCommand> commands() {
+        return Stream.of(CHANGING, CREATING, ANYWHERE).flatMap(List::stream).toList();
     }
 
     /** Maps each denied command to a selected key or directory that the user may not write. */
@@ -77,6 +93,9 @@ public final class WritePermissions {
         Key directory = cluster.selectedDirectory();
         if (!writable.containsAnyIn(directory)) {
             CREATING.forEach(command -> now.put(command, directory));
+        }
+        if (!writable.containsAnyIn(Key.ROOT)) {
+            ANYWHERE.forEach(command -> now.put(command, directory));
         }
         if (!now.equals(denied.get())) {
             denied.set(Map.copyOf(now));

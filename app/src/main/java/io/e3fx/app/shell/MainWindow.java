@@ -327,17 +327,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             tabs.show(other.cluster());
             action.accept(other);
         };
-        switch (others.size()) {
-            case 0 -> warn(page.texts().get("copyToCluster.none"), page.texts().get("menu.connect"), connections::add);
-            case 1 -> shown.accept(others.getFirst());
-            default -> {
-                ComboBox<Workspace> choice = new Controls(page.texts(), "copyToCluster")
-                        .choice("cluster", others, other -> title(other.cluster()));
-                choice.setId("other-cluster");
-                new Form(stage, Icon.COPY, page.texts(), "copyToCluster")
-                        .input(choice.getAccessibleText(), choice)
-                        .confirm(() -> shown.accept(choice.getValue()));
-            }
+        if (others.size() == 1) {
+            shown.accept(others.getFirst());
+        } else {
+            ComboBox<Workspace> choice = new Controls(page.texts(), "copyToCluster")
+                    .choice("cluster", others, other -> title(other.cluster()));
+            choice.setId("other-cluster");
+            new Form(stage, Icon.COPY, page.texts(), "copyToCluster")
+                    .input(choice.getAccessibleText(), choice)
+                    .confirm(() -> shown.accept(choice.getValue()));
         }
     }
 

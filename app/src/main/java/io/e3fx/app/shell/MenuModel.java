@@ -204,7 +204,12 @@ final class MenuModel {
                         item(AppCommand.STOP_LOCAL),
                         keepRunning),
                 items(Place.CLUSTER),
-                items(AppCommand.RECONNECT, AppCommand.PRODUCTION, AppCommand.LOAD_SAMPLES));
+                items(
+                        AppCommand.RECONNECT,
+                        AppCommand.ALLOW_CHANGES,
+                        AppCommand.PROTECT_KEYS,
+                        AppCommand.PRODUCTION,
+                        AppCommand.LOAD_SAMPLES));
     }
 
     private Menu keyMenu() {

@@ -1,8 +1,10 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.cluster.health.HealthViewModel.Badge;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import java.util.Optional;
@@ -30,8 +32,11 @@ final class TabMark extends HBox {
     }
 
     void show(ClusterViewModel cluster) {
-        badge.setText(
-                outage(cluster).map(texts::get).or(cluster.health()::badge).orElse(""));
+        Banner.Tone tone = cluster.statusProperty().get().tone();
+        Optional<Badge> problem =
+                outage(cluster).map(name -> new Badge(texts.get(name), tone)).or(cluster.health()::badge);
+        badge.setText(problem.map(Badge::text).orElse(""));
+        problem.ifPresent(shown -> Nodes.style(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
     }
 
     private static Optional<String> outage(ClusterViewModel cluster) {

@@ -40,11 +40,11 @@ final class Toasts extends VBox {
     }
 
     void warn(String message) {
-        show(message, Icon.WARNING, Styles.DANGER, LONG);
+        show(message, Icon.ERROR, Styles.DANGER, LONG);
     }
 
     void warn(String message, String action, Runnable run) {
-        offer(show(message, Icon.WARNING, Styles.DANGER, LONG), action, run);
+        offer(show(message, Icon.ERROR, Styles.DANGER, LONG), action, run);
     }
 
     private void offer(Notification toast, String action, Runnable run) {
@@ -61,8 +61,8 @@ final class Toasts extends VBox {
     private Notification show(String message, Icon icon, String tone, Duration time) {
         // Each keystroke in a read-only value repeats its warning.
         getChildren()
-                .removeIf(old -> icon == Icon.WARNING
-                        && ((Notification) old).getMessage().equals(message));
+                .removeIf(old ->
+                        icon == Icon.ERROR && ((Notification) old).getMessage().equals(message));
         Notification toast = new Notification(message, icon.view());
         toast.getStyleClass().addAll(tone, Styles.ELEVATED_2);
         toast.setMaxHeight(Region.USE_PREF_SIZE);

@@ -3,6 +3,8 @@ package io.e3fx.app.ui;
 import atlantafx.base.theme.Styles;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -69,7 +71,10 @@ public abstract class RequestDialog {
         // A button with a uniform size would not grow when its text gets longer.
         ButtonBar.setButtonUniformSize(action, false);
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
+            if (press.getCode() == KeyCode.ENTER
+                    && press.isShortcutDown()
+                    && !action.isDisabled()
+                    && action.isVisible()) {
                 press.consume();
                 send();
             }
@@ -103,6 +108,18 @@ public abstract class RequestDialog {
 
     protected final VBox content() {
         return content;
+    }
+
+    /** Shows the reason instead of the action button, while there is one. */
+    protected final void denyWhen(ObservableValue<Optional<String>> reason) {
+        Label label = Nodes.paragraph("", "remark");
+        label.setId("dialog-denial");
+        ((VBox) content.getParent()).getChildren().add(label);
+        reason.when(dialog.showingProperty()).subscribe(now -> {
+            label.setText(now.orElse(""));
+            Nodes.show(label, now.isPresent());
+            action.setVisible(now.isEmpty());
+        });
     }
 
     protected final Button action() {

@@ -125,6 +125,8 @@ class WorkspaceTest {
 
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
+        // These exist only for read-only connections and Kubernetes.
+        needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
         // These exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
         // v2 has no maintenance; see OverviewWindowTest.

@@ -20,6 +20,14 @@ class RawRequestTest {
     }
 
     @Test
+    void treatsOnlyAuthQueriesAsReads() {
+        assertThat(List.of("status", "user/get", "user/list", "role/get", "role/list"))
+                .allMatch(route -> RawRequest.of("POST", "/v3/auth/" + route).isRead());
+        assertThat(List.of("enable", "disable", "user/add", "user/grant", "role/delete"))
+                .noneMatch(route -> RawRequest.of("POST", "/v3/auth/" + route).isRead());
+    }
+
+    @Test
     void sentRequestRoundTripsThroughParse() {
         RawRequest request = RawRequest.ofKey("PUT", "/a b/ü+%/c")
                 .query("prevIndex", "3")

@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Link;
@@ -64,8 +65,11 @@ public final class AccountsTool implements Tool {
                     poll.refresh(() -> view.orElseThrow().run(action));
                 }))
                 .toList();
-        commands.offer(() -> page.safeguard().readOnlyProperty().get()
-                        || page.cluster().statusProperty().get().isOutage()
+        commands.offer(() -> page.availability().isDenied(Need.ACCOUNTS)
+                        || poll.valueProperty()
+                                .get()
+                                .filter(read -> read.scope() != Accounts.Scope.ALL)
+                                .isPresent()
                 ? List.of()
                 : creations);
     }

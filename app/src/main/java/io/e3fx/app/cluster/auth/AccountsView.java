@@ -5,7 +5,7 @@ import atlantafx.base.theme.Tweaks;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.cluster.auth.AccountSelection.DisabledReason;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
-import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -103,8 +103,8 @@ final class AccountsView extends BorderPane {
                 this::showActions,
                 permissions.selectedProperty(),
                 poll.failureProperty(),
-                page.cluster().statusProperty().map(ConnectionStatus::isOutage),
-                page.safeguard().readOnlyProperty());
+                page.availability().denial(Need.SIGN_IN),
+                page.availability().denial(Need.ACCOUNTS));
     }
 
     /** Starts the action, unless it is disabled. */
@@ -156,7 +156,7 @@ final class AccountsView extends BorderPane {
         return new AccountSelection(
                 poll.valueProperty().get(),
                 currentUser,
-                page.safeguard().readOnlyProperty().get(),
+                page.availability().isDenied(Need.MAINTAIN),
                 list.selected()
                         .filter(_ -> !roles.isSelected())
                         .map(Entry::name)
@@ -226,10 +226,11 @@ final class AccountsView extends BorderPane {
 
     private void showActions() {
         AccountSelection now = selection();
-        boolean isOutage = page.cluster().statusProperty().get().isOutage();
+
         boolean isLive = !page.session().isSnapshot();
         buttons.forEach((action, button) -> {
-            button.setDisable(isOutage || now.disabledReason(action).isPresent());
+            button.setDisable(page.availability().isDenied(action == Action.SIGN_IN ? Need.SIGN_IN : Need.ACCOUNTS)
+                    || now.disabledReason(action).isPresent());
             Nodes.show(button, isLive && applies(action));
         });
         String enabled = currentUser.map(user -> ui.text("on.as", user)).orElse(ui.text("on"));

@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +23,15 @@ sealed interface Finding {
 
     default Severity severity() {
         return Severity.WARNING;
+    }
+
+    /** The colour of the finding, wherever it is shown. */
+    default Banner.Tone tone() {
+        return switch (severity()) {
+            case CRITICAL -> Banner.Tone.DANGER;
+            case WARNING -> isDown() ? Banner.Tone.DANGER : Banner.Tone.WARNING;
+            case UNCHECKED, INFO -> Banner.Tone.INFO;
+        };
     }
 
     /** Whether this finding reports a member that is not running. */

@@ -37,13 +37,13 @@ final class FindingsView extends VBox {
 
     private Banner banner(FindingText finding) {
         Row row = rows.computeIfAbsent(finding.cause(), _ -> new Row(new Banner(), buttons.apply(finding)));
-        Banner.Tone tone = switch (finding.severity()) {
-            case CRITICAL -> Banner.Tone.DANGER;
-            case WARNING -> finding.finding().isDown() ? Banner.Tone.DANGER : Banner.Tone.WARNING;
-            case UNCHECKED, INFO -> Banner.Tone.INFO;
-        };
+
         row.banner()
-                .display(tone, finding.title(), finding.remedy(), row.buttons().toArray(Node[]::new));
+                .display(
+                        finding.finding().tone(),
+                        finding.title(),
+                        finding.remedy(),
+                        row.buttons().toArray(Node[]::new));
         return row.banner();
     }
 }

@@ -6,10 +6,12 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +21,15 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** Evaluates each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
+    /** A problem in a few words, for the tab of its cluster. */
+    public record Badge(String text, Banner.Tone tone) {}
 
     private final KeyspaceSession session;
     private final Texts texts;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
-    private Optional<String> badge = Optional.empty();
+    private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
 
     /** Starts with the health unknown. */
@@ -55,7 +59,7 @@ public final class HealthViewModel {
     }
 
     /** The most severe alarm or outage, short enough for a tab. */
-    public Optional<String> badge() {
+    public Optional<Badge> badge() {
         return badge;
     }
 
@@ -91,7 +95,9 @@ public final class HealthViewModel {
                                         .isPresent(),
                         now)
                 .findings();
-        badge = found.stream().flatMap(finding -> badgeOf(finding).stream()).findFirst();
+        badge = found.stream()
+                .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, finding.tone())).stream())
+                .max(Comparator.comparing(Badge::tone));
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
         Texts advice = causes.isEmpty() ? texts : texts.variant("local");
         findings.set(found.stream()

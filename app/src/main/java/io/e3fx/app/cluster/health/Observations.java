@@ -122,7 +122,7 @@ record Observations(
                         causes.entrySet().stream()
                                 .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
                         about(unexplained(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
-                        about(unexplained(Observations::isUnresponsive), Finding.Unresponsive::new),
+                        about(unexplained(ObservedMember::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         enteredOnly(),
                         about(
@@ -140,15 +140,9 @@ record Observations(
                 members -> new Finding.Unstarted(members, areLearners));
     }
 
-    private static boolean isUnresponsive(ObservedMember member) {
-        return member.observedState() == ObservedState.UNREACHABLE
-                && member.clientUrl().isPresent()
-                && member.route().kind() == MemberRoute.Kind.ADVERTISED;
-    }
-
     private Stream<Finding> unreachable(MemberRoute.Kind route) {
         Predicate<ObservedMember> applies = member -> member.observedState() == ObservedState.UNREACHABLE
-                && !isUnresponsive(member)
+                && !member.isUnresponsive()
                 && !causes.containsKey(member.name())
                 && member.route().kind() == route;
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()

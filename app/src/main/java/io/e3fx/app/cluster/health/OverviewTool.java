@@ -81,9 +81,7 @@ public final class OverviewTool implements Tool {
         reclaim.setText(reclaim.getText() + "  "
                 + KeyCombination.valueOf(MaintenanceTool.RECLAIM.shortcut().orElseThrow())
                         .getDisplayText());
-        reclaim.disableProperty()
-                .bind(commands.enabledProperty(MaintenanceTool.RECLAIM).not());
-        return reclaim;
+        return commands.bind(MaintenanceTool.RECLAIM, reclaim);
     }
 
     private Button button(Icon icon, String text, String id, Runnable action) {

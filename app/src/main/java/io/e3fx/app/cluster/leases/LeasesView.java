@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.leases;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.FailureMessages;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
@@ -110,7 +112,7 @@ final class LeasesView extends BorderPane {
         Button grant = ui.button("grant", Icon.ADD, () -> grant(time, problem), Styles.ACCENT);
         Nodes.onKey(time, KeyCode.ENTER, grant::fire);
         time.setPrefColumnCount(10);
-        time.disableProperty().bind(page.safeguard().writesBlocked());
+        time.disableProperty().bind(page.availability().denied(Need.PUT));
         grant.disableProperty().bind(time.disableProperty().or(isGranting));
         List.of(time, grant).forEach(control -> Nodes.show(control, isLive));
         return new VBox(new PageHeader(ui.text("title"), summary, filter, time, grant), problem);
@@ -144,7 +146,10 @@ final class LeasesView extends BorderPane {
         Button copy = ui.button("copy", Icon.COPY, () -> table.selected().ifPresent(this::copy));
         Button revoke = ui.button("revoke", Icon.DELETE, () -> table.selected().ifPresent(confirmRevoke));
         copy.disableProperty().bind(table.selectedProperty().map(Optional::isEmpty));
-        revoke.disableProperty().bind(copy.disableProperty().or(page.safeguard().writesBlocked()));
+        revoke.disableProperty()
+                .bind(copy.disableProperty()
+                        .or(BooleanExpression.booleanExpression(
+                                page.availability().denied(Need.DELETE))));
         // A running keep-alive can always be stopped.
         keep.disableProperty()
                 .bind(revoke.disableProperty().and(keep.selectedProperty().not()));

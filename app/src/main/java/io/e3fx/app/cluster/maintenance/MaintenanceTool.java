@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.maintenance;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
@@ -58,7 +59,7 @@ public final class MaintenanceTool {
                 context.texts(),
                 context.failureMessages());
         view = new MaintenanceView(model, this::confirm, ui);
-        var isReadOnly = page.safeguard().readOnlyProperty();
+        var isReadOnly = page.availability().denied(Need.MAINTAIN);
         page.scope().add(model::cancel);
         page.scope().onChange(model::checkAlarms, members.clusterProperty());
         page.scope()
@@ -70,12 +71,14 @@ public final class MaintenanceTool {
                                         : TIME.format(context.clock().instant().atZone(ZoneId.systemDefault()))));
         page.scope()
                 .onChange(
-                        () -> view.update(isReadOnly.get()),
+                        () -> view.update(isReadOnly.getValue()),
                         members.clusterProperty(),
                         isReadOnly,
                         model.progressProperty(),
                         model.outcomeProperty());
-        commands.on(RECLAIM, () -> confirm(Action.RECLAIM)).enableWhen(RECLAIM, view.enabled(Action.RECLAIM));
+        commands.on(RECLAIM, () -> confirm(Action.RECLAIM))
+                .enableWhen(RECLAIM, view.enabled(Action.RECLAIM))
+                .denyWhen(RECLAIM, page.availability().denial(Need.MAINTAIN));
         // The palette already lists RECLAIM as a menu command.
         commands.offer(() -> Stream.of(Action.values())
                 .filter(action ->
@@ -89,9 +92,7 @@ public final class MaintenanceTool {
     }
 
     private void confirm(Action action) {
-        if (!action.isRead() && !page.safeguard().mayMaintain()) {
-            return;
-        }
+
         Form form = page.form(action.isRead() ? Icon.SAVE : Icon.WARNING, "maintenance." + action);
         Runnable operation = switch (action) {
             case RECLAIM -> reclaim(form);

@@ -114,7 +114,7 @@ final class MaintenanceViewModel {
                 members().hasStatus() && !members().snapshotSources(false).isEmpty();
             case MOVE_LEADER ->
                 members().hasStatus() && !members().leaderCandidates().isEmpty();
-            case DISARM -> !members().alarms().isEmpty();
+            case DISARM -> !members().alarms().isEmpty() && !members().ready().isEmpty();
         };
     }
 

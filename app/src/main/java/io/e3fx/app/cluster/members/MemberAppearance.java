@@ -48,7 +48,10 @@ public record MemberAppearance(Icon icon, String word, String styleClass) {
             case LEADERLESS -> new MemberAppearance(Icon.STALE, texts.get("role.leaderless"), "degraded");
             case ISOLATED -> new MemberAppearance(Icon.STALE, texts.get("role.isolated"), "degraded");
             case UNSTARTED -> new MemberAppearance(Icon.STARTING, texts.get("role.unstarted"), "degraded");
-            case UNREACHABLE -> new MemberAppearance(Icon.STALE, texts.get("role.unreachable"), "neutral");
+            case UNREACHABLE ->
+                member.isUnresponsive()
+                        ? new MemberAppearance(Icon.STALE, texts.get("role.unresponsive"), "degraded")
+                        : new MemberAppearance(Icon.STALE, texts.get("role.unreachable"), "neutral");
             case DOWN -> new MemberAppearance(Icon.DOWN, texts.get("role.down"), "down");
         };
     }

@@ -63,8 +63,7 @@ final class MemberCardView extends VBox {
                 Icon.START,
                 texts.get("member.start", memberName),
                 () -> run.accept(MemberCommand.START, memberName),
-                Styles.SMALL,
-                Styles.SUCCESS);
+                Styles.SMALL);
         stop = Nodes.iconButton(
                 Icon.STOP,
                 texts.get("member.stop", memberName),
@@ -136,14 +135,14 @@ final class MemberCardView extends VBox {
         failure.setText(card.failure().orElse(""));
         Nodes.show(failure, card.failure().isPresent());
 
-        showButtons(card);
+        showButtons(card, !injected.isEmpty());
         setAccessibleText(texts.get("member.accessible", memberName, appearance.word(), url.getText()));
     }
 
-    private void showButtons(MembersViewModel.Card card) {
+    private void showButtons(MembersViewModel.Card card, boolean hasFault) {
         boolean isLocal = card.process().isPresent();
         List<MemberCommand> possible =
-                MemberCommand.possible(card.process(), card.member().observedState());
+                MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
         Nodes.show(menu, isLocal);
         menu.show(possible);
         // The buttons never move, so that a second click cannot land on a different button.

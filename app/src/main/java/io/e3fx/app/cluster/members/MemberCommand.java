@@ -24,7 +24,8 @@ enum MemberCommand {
     private static final List<MemberCommand> ALWAYS = List.of(LOG, WIPE, REMOVE);
 
     /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
-    static List<MemberCommand> possible(Optional<ProcessState> process, ObservedMember.ObservedState observedState) {
+    static List<MemberCommand> possible(
+            Optional<ProcessState> process, ObservedMember.ObservedState observedState, boolean hasFault) {
         if (process.isEmpty()) {
             return List.of();
         }
@@ -38,6 +39,8 @@ enum MemberCommand {
             case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);
             case ProcessState.Stopping _ -> List.of();
         };
-        return Stream.concat(now.stream(), ALWAYS.stream()).toList();
+        return Stream.concat(now.stream(), ALWAYS.stream())
+                .filter(command -> command != HEAL || hasFault)
+                .toList();
     }
 }

@@ -43,7 +43,9 @@ public final class MemberPaletteTool implements Tool {
 
     private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberCommandRunner runner) {
         String name = card.member().name();
-        return MemberCommand.possible(card.process(), card.member().observedState()).stream()
+        boolean hasFault = members.faultsProperty().get().stream()
+                .anyMatch(fault -> fault.member().equals(name));
+        return MemberCommand.possible(card.process(), card.member().observedState(), hasFault).stream()
                 .map(command -> new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.memberAction", page.text("member." + command), name),

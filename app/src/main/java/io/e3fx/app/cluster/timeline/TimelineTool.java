@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
@@ -37,7 +38,7 @@ public final class TimelineTool implements Tool {
                 texts.get("title"),
                 new TimelineView(
                         model,
-                        page.safeguard().readOnlyProperty(),
+                        page.availability().denied(Need.MAINTAIN),
                         texts,
                         page.context().failureMessages()));
         commands.on(OPEN, () -> panes.open(ID));

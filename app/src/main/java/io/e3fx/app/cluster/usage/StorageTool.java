@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.usage;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
@@ -79,8 +80,8 @@ public final class StorageTool implements Tool {
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
         });
-        var status = page.cluster().statusProperty();
-        page.scope().onChange(() -> view.showOutage(status.get().isOutage()), status, model.stateProperty());
+        var isDenied = page.availability().denied(Need.READ);
+        page.scope().onChange(() -> view.showOutage(isDenied.getValue()), isDenied, model.stateProperty());
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), view::refresh);
         page.scope().watch(Nodes.onScreen(view), isShown -> {
             ticker.setPlaying(isShown);

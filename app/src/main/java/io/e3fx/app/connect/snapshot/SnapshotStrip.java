@@ -21,11 +21,6 @@ import javafx.scene.layout.VBox;
 /** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
 public final class SnapshotStrip extends HBox {
 
-    /**
-     * Shows the summary.
-     *
-     * @param compare the command that compares keys with another tab
-     */
     public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, Banners banners, Texts texts) {
         Label file = Nodes.label(texts.get("snapshot.file", snapshot.path()), "banner-title");
         file.setId("snapshot-file");
@@ -52,6 +47,11 @@ public final class SnapshotStrip extends HBox {
                         button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
                         button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
         getStyleClass().add("strip");
+        Banner noDestination = new Banner();
+        commands.denialProperty(AppCommand.RESTORE_KEYS)
+                .subscribe(denial -> denial.ifPresentOrElse(
+                        reason -> noDestination.display(Banner.Tone.INFO, reason, ""), noDestination::hide));
+        banners.add(Banners.Source.SNAPSHOT, noDestination);
         Banner laterWrites = new Banner();
         laterWrites.setId("snapshot-later-writes");
         LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);
@@ -69,6 +69,6 @@ public final class SnapshotStrip extends HBox {
         Button button = Nodes.button(icon, texts.get(command.text()), () -> commands.run(command), Styles.SMALL);
         button.setId("snapshot-" + command.name());
         button.setMinWidth(USE_PREF_SIZE);
-        return button;
+        return commands.bind(command, button);
     }
 }

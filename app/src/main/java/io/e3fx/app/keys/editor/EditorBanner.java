@@ -15,6 +15,9 @@ import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -33,6 +36,7 @@ final class EditorBanner {
     private final Texts texts;
     private final Function<EtcdException, String> failureMessages;
     private final Banner banner = new Banner();
+    private final BooleanProperty isSavingDenied = new SimpleBooleanProperty();
 
     EditorBanner(
             EditorViewModel model,
@@ -49,6 +53,15 @@ final class EditorBanner {
 
     Banner pane() {
         return banner;
+    }
+
+    void denySavingWhen(ObservableValue<Boolean> isDenied) {
+        isSavingDenied.bind(isDenied);
+    }
+
+    private Node saving(Node button) {
+        button.disableProperty().bind(isSavingDenied);
+        return button;
     }
 
     /** Shows the message for this state, or hides the banner if there is none. */
@@ -133,7 +146,7 @@ final class EditorBanner {
     }
 
     private void showWarning(ValueWarning warning) {
-        Node saveAnyway = small(texts.get("banner.saveAnyway"), model::saveAnyway);
+        Node saveAnyway = saving(small(texts.get("banner.saveAnyway"), model::saveAnyway));
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
                 banner.display(
@@ -167,7 +180,7 @@ final class EditorBanner {
                 changeSource
                         .map(words -> texts.get("banner.ownRemoved.sentence", words))
                         .orElseGet(() -> texts.get("banner.removed.sentence")),
-                small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT),
+                saving(small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT)),
                 small(texts.get("banner.discard"), model::revert));
     }
 
@@ -222,7 +235,7 @@ final class EditorBanner {
                         Banner.Tone.WARNING,
                         texts.get("banner.renewed.title"),
                         texts.get("banner.renewed.sentence"),
-                        small(texts.get("editor.save"), model::save, Styles.ACCENT));
+                        saving(small(texts.get("editor.save"), model::save, Styles.ACCENT)));
             case Note.Failed failed -> showFailure(failureMessages.apply(failed.failure()));
             case Note.GuardFailed(var text) -> showFailure(text.in(texts));
             case Note.Unknown _ ->
@@ -236,7 +249,10 @@ final class EditorBanner {
 
     private void showFailure(String reason) {
         banner.display(
-                Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, small(texts.get("retry"), model::save));
+                Banner.Tone.DANGER,
+                texts.get("banner.failed.title"),
+                reason,
+                saving(small(texts.get("retry"), model::save)));
     }
 
     private Node mergeButton(EditState.Editing editing, KeyNode theirs) {

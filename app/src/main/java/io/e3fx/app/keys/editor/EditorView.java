@@ -116,6 +116,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         header.enableWhen(canEdit, canSave, canDelete);
     }
 
+    /** Disables the buttons of the banner that save the draft. */
+    public void denySavingWhen(ObservableValue<Boolean> isDenied) {
+        banner.denySavingWhen(isDenied);
+    }
+
     private boolean isDisplayed(Node node) {
         return getScene() != null && node.equals(getCenter());
     }

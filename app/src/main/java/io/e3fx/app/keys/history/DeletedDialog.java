@@ -98,6 +98,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         // Enter must not trigger the default button before the filter is applied.
         filter.setOnAction(_ -> filter(Duration.ZERO));
         browse.setId("deleted-browse");
+        restoreAll.disableProperty().bind(action().visibleProperty().not());
         restoreAll.setId("deleted-restore-all");
         summary.setId("deleted-summary");
         deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);

@@ -73,8 +73,7 @@ public final class HistoryCommands {
                                 this::canRestore,
                                 travel.stateProperty(),
                                 cluster.keys().selectionProperty(),
-                                cluster.keys().treeProperty(),
-                                page.safeguard().keysReadOnlyProperty()));
+                                cluster.keys().treeProperty()));
     }
 
     private boolean canRestore() {
@@ -85,8 +84,7 @@ public final class HistoryCommands {
         }
         return state.isShown()
                 && !state.isCompacted()
-                && !cluster.keys().selectedKeys().isEmpty()
-                && (isSnapshot || !page.safeguard().keysReadOnlyProperty().get());
+                && !cluster.keys().selectedKeys().isEmpty();
     }
 
     private void toggleTravel() {

@@ -37,7 +37,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final Key key;
     private final KeyAccess access;
     private final PageContext context;
-    private final boolean isSnapshot;
+
     private final Runnable onRestored;
     private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
     private final TextArea value = new FormArea();
@@ -56,7 +56,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         this.key = key;
         this.access = access;
         this.context = page.context();
-        this.isSnapshot = page.cluster().session().snapshot().isPresent();
+
         this.onRestored = onRestored;
         value.setId("past-value");
         value.setEditable(false);
@@ -139,7 +139,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
-        action().setDisable(isSnapshot || then.isEmpty() || selected().equals(Optional.of(now())));
+        action().setDisable(then.isEmpty() || selected().equals(Optional.of(now())));
         Nodes.show(leaseNote, selectedLease() != 0 && now().isDelete());
         if (selected().isPresent()) {
             comparison.show(

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Latest;
@@ -63,6 +64,7 @@ abstract class PastDialog<R> extends RequestDialog {
         content().getStyleClass().add("past");
         content().getChildren().addAll(title, message, further);
         action().setDisable(true);
+        denyWhen(page.availability().denial(Need.RESTORE));
         widen();
         onClosed(this::end);
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.operations.PlanWarnings;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
@@ -83,6 +84,10 @@ final class DifferencesDialog extends RequestDialog {
         if (isReadOnly) {
             view.hideSelection();
         }
+        var denial = page.availability().denial(side.isFixed() ? Need.RESTORE : Need.DELETE);
+        denyWhen(model.stateProperty()
+                .flatMap(state -> state instanceof State.Found && !isReadOnly ? denial : null)
+                .orElse(Optional.empty()));
         side.onChange(model::reset);
         directory.textProperty().subscribe((_, _) -> model.reset());
         both.selectedProperty().subscribe((_, _) -> model.reset());

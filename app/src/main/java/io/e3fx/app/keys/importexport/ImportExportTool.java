@@ -4,6 +4,7 @@ import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Link;
@@ -69,7 +70,7 @@ public final class ImportExportTool implements Tool {
             page.host().warn(page.text("restoreKeys.v2"));
         } else if (here.separator() != snapshot.session().access().separator()) {
             page.host().warn(page.text("restoreKeys.separator", String.valueOf(here.separator())));
-        } else if (page.safeguard().mayWrite()) {
+        } else if (page.safeguard().allows(Need.PUT)) {
             showRestore(snapshot, paths);
         }
     }

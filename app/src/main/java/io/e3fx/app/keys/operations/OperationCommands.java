@@ -6,6 +6,7 @@ import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoCommands;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
@@ -293,7 +294,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (report.isAllDone()) {
             done(message, number);
         } else {
-            host.warn(message);
+            host.warn(texts.withReason(message, report));
         }
     }
 
@@ -369,9 +370,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void write() {
-        if (!page.safeguard().mayWrite()) {
-            return;
-        }
         Key path = cluster.keys().selectedProperty().get().orElse(Key.ROOT);
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
@@ -433,7 +431,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
-        if (!page.safeguard().mayWrite()) {
+        if (!page.safeguard().allows(Need.PUT)) {
             return;
         }
         new TransferDialog(

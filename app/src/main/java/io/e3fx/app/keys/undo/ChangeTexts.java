@@ -13,6 +13,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
+import java.util.Comparator;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
 public final class ChangeTexts {
@@ -68,6 +69,14 @@ public final class ChangeTexts {
                     case CANCELLED -> texts.get("report.cancelled");
                     case STOPPED -> texts.get("report.stopped");
                 });
+    }
+
+    /** Appends the failure that stopped the task, or else its first one. */
+    public String withReason(String summary, TaskReport report) {
+        return report.failures().stream()
+                .max(Comparator.comparing(TaskFailure::isFatal))
+                .map(failure -> summary + "\n" + texts.get("changes.notTaken", failure.key(), describeFailure(failure)))
+                .orElse(summary);
     }
 
     /** Explains why a key was left unchanged. */

@@ -72,7 +72,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {
-            page.host().warn(page.text("changes.notTaken", subject, texts.report(report)));
+            page.host().warn(texts.withReason(page.text("changes.notTaken", subject, texts.report(report)), report));
         }
     }
 

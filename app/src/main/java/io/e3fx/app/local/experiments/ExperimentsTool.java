@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.timeline.TimelineChart;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel.Phase;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -19,6 +20,7 @@ import io.e3fx.launcher.experiment.Experiment;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.binding.BooleanExpression;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -60,7 +62,12 @@ public final class ExperimentsTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
 
         ExperimentsView view = new ExperimentsView(
-                experiments, texts, this::start, page.safeguard().writesBlocked(), lanes, page.scope());
+                experiments,
+                texts,
+                this::start,
+                BooleanExpression.booleanExpression(page.availability().denied(Need.PUT)),
+                lanes,
+                page.scope());
         panes.addClusterSection(ID, texts.get("title"), view);
         panes.banners().add(Banners.Source.EXPERIMENT, banner(view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
@@ -104,7 +111,7 @@ public final class ExperimentsTool implements Tool {
     }
 
     private void start() {
-        if (!page.safeguard().mayWrite()) {
+        if (!page.safeguard().allows(Need.PUT)) {
             return;
         }
         Experiment experiment = experiments.selectedProperty().get();

@@ -93,4 +93,11 @@ public record ObservedMember(
             return this == LEADER || this == FOLLOWER || this == ROLE_UNKNOWN;
         }
     }
+
+    /** Whether it has stopped responding at its advertised URL, although its peers are still connected to it. */
+    public boolean isUnresponsive() {
+        return observedState == ObservedState.UNREACHABLE
+                && clientUrl.isPresent()
+                && route.kind() == MemberRoute.Kind.ADVERTISED;
+    }
 }

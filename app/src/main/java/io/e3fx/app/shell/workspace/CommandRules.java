@@ -6,14 +6,16 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
-import io.e3fx.app.session.KeySource;
 import io.e3fx.client.kv.KeyNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,30 +27,37 @@ import javafx.beans.value.ObservableValue;
 /** The rules that decide which key commands of a page can run. Confined to the FX thread. */
 final class CommandRules {
 
-    private static final List<AppCommand> WRITES = List.of(
+    private static final List<AppCommand> PUTS = List.of(
             AppCommand.NEW_KEY,
             AppCommand.NEW_DIRECTORY,
             AppCommand.NEW_IN_ORDER,
             AppCommand.FILES,
             AppCommand.LOAD_SAMPLES,
-            AppCommand.EDIT,
             AppCommand.SAVE,
-            AppCommand.REPLACE,
             AppCommand.RENAME,
             AppCommand.MOVE_TO,
             AppCommand.COPY_TO,
             AppCommand.DUPLICATE,
             AppCommand.TTL,
-            AppCommand.WRITE,
-            AppCommand.DELETE,
-            AppCommand.IMPORT,
-            ChangesTool.UNDO,
-            ChangesTool.REDO);
+            AppCommand.IMPORT);
+    private static final List<AppCommand> DELETES =
+            List.of(AppCommand.DELETE, AppCommand.WRITE, ChangesTool.UNDO, ChangesTool.REDO);
+    private static final List<AppCommand> DRAFTS = List.of(AppCommand.EDIT, AppCommand.REPLACE);
+    private static final List<AppCommand> READS = List.of(
+            AppCommand.HISTORY,
+            AppCommand.DELETED,
+            AppCommand.PREVIOUS_CHANGE,
+            AppCommand.NEXT_CHANGE,
+            AppCommand.COPY_TO_CLUSTER,
+            AppCommand.COPY_TO_OTHER_API,
+            AppCommand.EXPORT,
+            AppCommand.COMPARE_WITH);
     private static final List<AppCommand> NOT_FOR_SNAPSHOTS = List.of(
             AppCommand.REVERT,
             AppCommand.COMPARE,
             AppCommand.RECONNECT,
             AppCommand.PRODUCTION,
+            AppCommand.ALLOW_CHANGES,
             AppCommand.CLUSTER_PAGE,
             AppCommand.FOCUS_MEMBERS,
             SearchTool.EXPIRING);
@@ -68,7 +77,7 @@ final class CommandRules {
     void install(ObservableValue<KeyCounts> counts, WritePermissions permissions, ObservableValue<Integer> liveTabs) {
         boolean isLive = !cluster.session().isSnapshot();
         ObservableValue<Boolean> live = new SimpleBooleanProperty(isLive);
-        Stream.of(WRITES, NOT_FOR_SNAPSHOTS, REQUESTS)
+        Stream.of(PUTS, DELETES, DRAFTS, NOT_FOR_SNAPSHOTS, REQUESTS)
                 .flatMap(List::stream)
                 .forEach(command -> commands.offerWhen(command, live));
         ObservableValue<Boolean> hasOtherApi = computed(
@@ -78,12 +87,22 @@ final class CommandRules {
                 counts);
         commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
         commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
-        require(computed(() -> liveTabs.getValue() > (isLive ? 1 : 0), liveTabs), AppCommand.COPY_TO_CLUSTER);
-
-        ObservableValue<Optional<String>> readOnly = computed(
-                this::readOnlyReason, cluster.sourceProperty(), page.safeguard().keysReadOnlyProperty());
-        for (AppCommand command : WRITES) {
-            commands.denyWhen(command, readOnly);
+        ObservableValue<Optional<String>> noDestination = computed(
+                () -> Optional.of(page.text("copyToCluster.none")).filter(_ -> liveTabs.getValue() <= (isLive ? 1 : 0)),
+                liveTabs);
+        commands.denyWhen(AppCommand.COPY_TO_CLUSTER, noDestination);
+        Availability availability = page.availability();
+        commands.denyWhen(AppCommand.RESTORE_KEYS, isLive ? availability.denial(Need.RESTORE) : noDestination);
+        Map.of(Need.PUT, PUTS, Need.DELETE, DELETES, Need.DRAFT, DRAFTS, Need.READ, READS)
+                .forEach((need, group) ->
+                        group.forEach(command -> commands.denyWhen(command, availability.denial(need))));
+        // Time travel can always be left.
+        commands.denyWhen(
+                AppCommand.BROWSE_REVISION,
+                cluster.sourceProperty()
+                        .flatMap(source -> source.isPast() ? null : availability.denial(Need.READ))
+                        .orElse(Optional.empty()));
+        for (AppCommand command : WritePermissions.commands()) {
             commands.denyWhen(
                     command,
                     permissions
@@ -156,17 +175,6 @@ final class CommandRules {
                         .journalProperty()
                         .map(journal -> journal.nextRedo().isPresent()),
                 ChangesTool.REDO);
-    }
-
-    private Optional<String> readOnlyReason() {
-        return switch (cluster.source()) {
-            case KeySource.Past _ -> Optional.of(page.text("travel.readOnly"));
-            case KeySource.Member _ -> Optional.of(page.text("stale.memberData.readOnly"));
-            case KeySource.Live _ ->
-                page.safeguard().keysReadOnlyProperty().get()
-                        ? Optional.of(page.text("problem.readOnly"))
-                        : Optional.empty();
-        };
     }
 
     private void require(ObservableValue<Boolean> condition, AppCommand... affected) {

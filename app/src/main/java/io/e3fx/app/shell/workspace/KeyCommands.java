@@ -129,9 +129,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     /** Writes the sample keys, in their own directories. */
     private void loadSamples() {
-        if (page.safeguard().mayWrite()) {
-            page.safeguard().confirmIfProduction(page.text("menu.loadSamples"), this::writeSamples);
-        }
+        page.safeguard().confirmIfProduction(page.text("menu.loadSamples"), this::writeSamples);
     }
 
     private void writeSamples() {

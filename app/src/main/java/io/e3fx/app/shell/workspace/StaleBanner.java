@@ -79,7 +79,7 @@ final class StaleBanner {
     /** Updates the banner. Call it periodically, since the text includes the age of the data. */
     void show(ConnectionStatus now) {
         if (now.state() == ConnectionStatus.State.OUTDATED) {
-            warn("stale.outdated", "", refresh);
+            warn(now, "stale.outdated", "", refresh);
             return;
         }
         if (now.state() != ConnectionStatus.State.STALE) {
@@ -93,17 +93,16 @@ final class StaleBanner {
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         if (members.isStopped()) {
-            banner.display(Banner.Tone.DANGER, context.texts().get("stale.stopped"), isOther ? message : "", start);
+            banner.display(now.tone(), context.texts().get("stale.stopped"), isOther ? message : "", start);
         } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
-            warn("stale.login", message, signIn);
+            warn(now, "stale.login", message, signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();
-            banner.display(
-                    Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+            banner.display(now.tone(), texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
         } else if (now.rollback().isPresent()) {
-            banner.display(Banner.Tone.WARNING, message, "");
+            banner.display(now.tone(), message, "");
         } else if (isOther) {
-            warn("stale.other", message, showOther);
+            warn(now, "stale.other", message, showOther);
         } else {
             showOutage(now, message);
         }
@@ -120,21 +119,21 @@ final class StaleBanner {
                     shown.get().endpoint(),
                     Texts.number(shown.get().revision()));
             String title = texts.get(now.lacksQuorum() ? "stale.memberData" : "stale.title", age);
-            banner.display(Banner.Tone.DANGER, title, source + " " + message, retry);
+            banner.display(now.tone(), title, source + " " + message, retry);
         } else if (!now.lacksQuorum()) {
-            banner.display(Banner.Tone.DANGER, texts.get("stale.title", age), message, retry);
+            banner.display(now.tone(), texts.get("stale.title", age), message, retry);
         } else {
             String title = texts.get(now.endpoint().isEmpty() ? "stale.noQuorum.noData" : "stale.noQuorum", age);
             if (memberData.isOffered()) {
-                banner.display(Banner.Tone.DANGER, title, message, showMemberData, retry);
+                banner.display(now.tone(), title, message, showMemberData, retry);
             } else {
-                banner.display(Banner.Tone.DANGER, title, message, retry);
+                banner.display(now.tone(), title, message, retry);
             }
         }
     }
 
-    private void warn(String title, String message, Button button) {
-        banner.display(Banner.Tone.WARNING, context.texts().get(title), message, button);
+    private void warn(ConnectionStatus now, String title, String message, Button button) {
+        banner.display(now.tone(), context.texts().get(title), message, button);
     }
 
     private Button small(Icon icon, String name, Runnable action) {

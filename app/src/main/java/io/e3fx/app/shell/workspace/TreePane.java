@@ -88,7 +88,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.BROWSE_REVISION),
                 Styles.SMALL,
                 Styles.FLAT);
-        travel.setId("time-travel");
+        commands.bind(AppCommand.BROWSE_REVISION, travel).setId("time-travel");
         travel.setTooltip(new Tooltip(travel.getText()));
         travel.contentDisplayProperty()
                 .bind(widthProperty()

@@ -13,6 +13,8 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
@@ -94,7 +96,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         this.counts = counts;
         Settings.Dividers dividers = settingsStore.settings().dividers();
         getStyleClass().add("workspace");
-        safeguard = new Safeguard(cluster, context, host);
+        Availability availability = new Availability(cluster, members().clusterProperty(), context, subscriptions);
+        safeguard = new Safeguard(cluster, availability, context, host);
         Page page = new Page(cluster, safeguard, context, host, subscriptions);
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
@@ -167,7 +170,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.add(memberData.follow());
         subscriptions.add(cluster.sourceProperty()
                 .subscribe((_, _) -> stale.show(cluster.statusProperty().get())));
-        subscriptions.add(safeguard.follow());
+        safeguard.register(commands);
+        center.editor().denySavingWhen(availability.denied(Need.PUT));
         subscriptions.watch(
                 commands.enabledProperty(AppCommand.TTL), isEnabled -> detailsView.setTtlDenied(!isEnabled));
         subscriptions.watch(
@@ -328,11 +332,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                     }
                 },
                 host::warn);
-        commands.on(AppCommand.EDIT, () -> {
-                    if (safeguard.mayWrite()) {
-                        center.edit();
-                    }
-                })
+        commands.on(AppCommand.EDIT, center::edit)
                 .toggle(AppCommand.PRODUCTION, safeguard.productionProperty(), this::toggleProduction)
                 .on(AppCommand.SAVE, editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)

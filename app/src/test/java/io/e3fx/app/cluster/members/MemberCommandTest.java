@@ -13,22 +13,22 @@ class MemberCommandTest {
 
     @Test
     void offersLeadershipTransferOnlyForFollowers() {
-        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.FOLLOWER))
-                .contains(MemberCommand.LEAD, MemberCommand.ISOLATE, MemberCommand.REMOVE);
-        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.LEADER))
-                .doesNotContain(MemberCommand.LEAD, MemberCommand.START, MemberCommand.RESUME);
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.FOLLOWER, true))
+                .contains(MemberCommand.LEAD, MemberCommand.ISOLATE, MemberCommand.HEAL, MemberCommand.REMOVE);
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.LEADER, false))
+                .doesNotContain(MemberCommand.LEAD, MemberCommand.START, MemberCommand.RESUME, MemberCommand.HEAL);
     }
 
     @Test
     void stoppedMemberOffersStartLogWipeAndRemoveCommands() {
         assertThat(MemberCommand.possible(
-                        Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), ObservedState.DOWN))
+                        Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), ObservedState.DOWN, true))
                 .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);
     }
 
     @Test
     void offersNoCommandsForRemoteMember() {
-        assertThat(MemberCommand.possible(Optional.empty(), ObservedState.FOLLOWER))
+        assertThat(MemberCommand.possible(Optional.empty(), ObservedState.FOLLOWER, true))
                 .isEmpty();
     }
 }

@@ -26,6 +26,11 @@ public record Request(Method method, String path, SortedMap<String, String> quer
             "/v3/lease/leases",
             "/v3/cluster/member/list",
             "/v3/maintenance/status",
+            "/v3/auth/status",
+            "/v3/auth/user/get",
+            "/v3/auth/user/list",
+            "/v3/auth/role/get",
+            "/v3/auth/role/list",
             "/v3/auth/authenticate");
 
     public enum Method {

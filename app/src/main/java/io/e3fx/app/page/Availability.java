@@ -1,0 +1,151 @@
+package io.e3fx.app.page;
+
+import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.KubernetesGuard;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Ticker;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/**
+ * Decides which operations the state of a cluster and its tab allows. Commands, buttons, dialogs and the {@link
+ * Safeguard} all follow it. Confined to the FX thread.
+ */
+public final class Availability {
+    /** A shorter outage, such as an election or a reconnect, disables nothing. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** The first one that applies is reported. */
+    private enum Obstacle {
+        PAST("travel.readOnly"),
+        MEMBER_DATA("stale.memberData.readOnly"),
+        READ_ONLY("problem.readOnly"),
+        GUARD("unavailable.guard"),
+        OUTAGE("unavailable.outage"),
+        LOGIN("unavailable.login"),
+        CORRUPT("health.CORRUPT"),
+        NOSPACE("unavailable.noSpace");
+
+        private final String text;
+
+        Obstacle(String text) {
+            this.text = text;
+        }
+    }
+
+    /** What an operation does. */
+    public enum Need {
+        SIGN_IN,
+        READ,
+        /** A change that may work without a quorum, such as maintenance or a raw request. */
+        MAINTAIN,
+        ACCOUNTS,
+        DRAFT,
+        /** A change of keys or leases that may need no space. */
+        DELETE,
+        PUT,
+        /** A put that is also possible during time travel. */
+        RESTORE;
+
+        private boolean isBlockedBy(Obstacle obstacle) {
+            return switch (this) {
+                case SIGN_IN -> obstacle == Obstacle.OUTAGE;
+                case READ -> obstacle == Obstacle.OUTAGE || obstacle == Obstacle.LOGIN;
+                case MAINTAIN -> obstacle == Obstacle.READ_ONLY;
+                case ACCOUNTS -> READ.isBlockedBy(obstacle) || MAINTAIN.isBlockedBy(obstacle);
+                case DRAFT -> EnumSet.range(Obstacle.PAST, Obstacle.GUARD).contains(obstacle);
+                case DELETE -> obstacle != Obstacle.NOSPACE;
+                case PUT -> true;
+                case RESTORE -> obstacle != Obstacle.PAST;
+            };
+        }
+    }
+
+    private final ShownCluster cluster;
+    private final ObservableValue<ObservedCluster> members;
+    private final Texts texts;
+    private final ObjectProperty<List<Obstacle>> obstacles = new SimpleObjectProperty<>(List.of());
+    private final BooleanProperty isGraceOver = new SimpleBooleanProperty();
+
+    /** Follows the cluster until the scope is closed. */
+    public Availability(
+            ShownCluster cluster, ObservableValue<ObservedCluster> members, PageContext context, Subscriptions scope) {
+        this.cluster = cluster;
+        this.members = members;
+        this.texts = context.texts();
+        Ticker grace = new Ticker(context.clock(), GRACE, () -> isGraceOver.set(true));
+        scope.add(grace::stop);
+        scope.watch(cluster.statusProperty().map(ConnectionStatus::isOutage), isOutage -> {
+            isGraceOver.set(false);
+            grace.setPlaying(isOutage);
+        });
+        scope.onChange(
+                this::update,
+                cluster.statusProperty(),
+                cluster.sourceProperty(),
+                cluster.guardStateProperty(),
+                members,
+                isGraceOver);
+    }
+
+    /** Why such an operation cannot run; empty while it can. */
+    public ObservableValue<Optional<String>> denial(Need need) {
+        return obstacles.map(
+                now -> now.stream().filter(need::isBlockedBy).findFirst().map(first -> texts.get(first.text)));
+    }
+
+    public ObservableValue<Boolean> denied(Need need) {
+        return denial(need).map(Optional::isPresent);
+    }
+
+    public boolean isDenied(Need need) {
+        return obstacles.get().stream().anyMatch(need::isBlockedBy);
+    }
+
+    void update() {
+        List<Obstacle> now = Stream.of(Obstacle.values()).filter(this::applies).toList();
+        if (!now.equals(obstacles.get())) {
+            obstacles.set(now);
+        }
+    }
+
+    private boolean applies(Obstacle obstacle) {
+        ConnectionStatus status = cluster.statusProperty().get();
+        return switch (obstacle) {
+            case PAST -> cluster.source().isPast();
+            case MEMBER_DATA -> cluster.source() instanceof KeySource.Member;
+            case READ_ONLY -> !cluster.session().writeRule().allowsWrites();
+            case GUARD -> cluster.guardStateProperty().get() == KubernetesGuard.State.GUARDING;
+            // A lost watch is not enough: a proxy may break streams and still forward requests.
+            case OUTAGE ->
+                status.isDifferentCluster()
+                        || (isGraceOver.get()
+                                && (status.lacksQuorum() || !members.getValue().hasQuorum()));
+            case LOGIN -> status.failure().filter(EtcdException::needsLogin).isPresent();
+            case CORRUPT -> hasAlarm(Alarm.Kind.CORRUPT);
+            case NOSPACE -> hasAlarm(Alarm.Kind.NOSPACE);
+        };
+    }
+
+    /** Alarms do not affect v2 keys, and an isolated member may report one that has been disarmed. */
+    private boolean hasAlarm(Alarm.Kind kind) {
+        return cluster.session().maintenance().isPresent()
+                && members.getValue().members().stream()
+                        .filter(member -> member.observedState().isConnected())
+                        .flatMap(member -> member.status().stream())
+                        .flatMap(status -> status.alarms().stream())
+                        .anyMatch(alarm -> alarm.kind() == kind);
+    }
+}

@@ -73,7 +73,8 @@ class HistoryWindowTest extends KitWindow {
         openRevision("6");
         driver.expect(
                 "the newest",
-                () -> driver.showsPartly("the newest is 5.") && driver.shows("No such key at this revision"));
+                () -> driver.showsPartly("the newest is 5.")
+                        && driver.shows("No such key or directory at this revision"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#revision-restore"))).isFalse();
         openRevision("-3");
         driver.expect(
@@ -182,6 +183,107 @@ class HistoryWindowTest extends KitWindow {
 
         driver.click("#revision-further");
         driver.expect("the marks", () -> rows().contains("bulk \u221231,250"));
+    }
+
+    @Test
+    void readsTheHistoryOfABulkOverwriteOnlyOnRequest() {
+        IntStream.range(0, 640).forEach(_ -> fill("/bulk/", 0, 125, ""));
+        IntStream.range(0, 640).forEach(_ -> put("/busy", ""));
+        connect();
+        cluster.traffic().takeRequests();
+
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+        driver.advance(Duration.ofSeconds(2));
+
+        // etcd scans all revisions from the start of a watch, even if the client stops reading.
+        long scannedOverwrites = cluster.traffic().takeRequests().stream()
+                .flatMap(request -> request.message().stream())
+                .mapToLong(message -> message instanceof WatchRequest watch && watch.hasCreateRequest()
+                        ? 125 * Math.max(0, 642 - watch.getCreateRequest().getStartRevision())
+                        : 0)
+                .sum();
+        assertThat(scannedOverwrites).isBetween(1L, 40_000L);
+        driver.expect("no marks", () -> driver.showsPartly("are not marked"));
+        driver.click("#revision-further");
+        driver.expect("the marks", () -> rows().contains("bulk \u0394125"));
+    }
+
+    @Test
+    void anotherClusterReceivesOnlyCurrentKeysWithTheirTtls() {
+        long lease = cluster.grantLease(Duration.ofMinutes(10));
+        cluster.put("/a", "old", lease);
+        cluster.put("/a", "current", lease);
+        connect();
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+        var past = FxExtension.onFx(driver::workspace);
+        cluster = kit.cluster();
+        connect();
+
+        for (AppCommand command :
+                List.of(AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API, AppCommand.COMPARE_WITH)) {
+            driver.robot().interact(() -> past.run(command));
+            driver.settle();
+            assertThat(Screenshots.windows()).hasSize(1);
+        }
+        run(AppCommand.COMPARE_WITH);
+        driver.click("#dialog-action");
+        driver.expect("the TTL warning", () -> driver.showsPartly("a new lease with the remaining TTL"));
+        driver.expect("the source", () -> driver.showsPartly("Its latest keys are compared, not those of revision 2."));
+        driver.click("#dialog-action");
+
+        driver.expect("the copy", () -> get("/a").equals("current"));
+        assertThat(cluster.entries()).allMatch(entry -> entry.lease() != 0);
+    }
+
+    @Test
+    void explainsADirectoryThatWasAddedLater() {
+        put("/a", "1");
+        fill("/later/", 0, 3, "");
+        connect();
+        driver.reveal("/later");
+
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+
+        driver.expect("the explanation", () -> driver.shows("3 keys have been added in /later since this revision."));
+        put("/later/more", "");
+        driver.expect("the new count", () -> driver.showsPartly("4 keys have been added"));
+        driver.click("#revision-next");
+        driver.expect("the directory", () -> isAt(3) && driver.isUsable("#directory-table"));
+    }
+
+    @Test
+    void changesTheScopeOfDeletedKeysAndShowsProgress() {
+        put("/app/sub/kept", "");
+        for (String key : List.of("/app/sub/a", "/app/b", "/other/c")) {
+            put(key, "");
+            cluster.deletePrefix(key);
+        }
+        connect();
+        driver.reveal("/app/sub");
+        run(AppCommand.DELETED);
+        driver.expect("one directory", () -> driver.shows("/app/sub/a") && !driver.showsPartly("/app/b"));
+
+        Hold search =
+                cluster.traffic().holdNextRequest(request -> request.message().orElse(null) instanceof WatchRequest);
+        driver.click("#deleted-parent");
+        driver.press(KeyCode.ENTER);
+        driver.expect("progress", () -> driver.isUsable("#past-progress") && !driver.isUsable("#dialog-action"));
+        search.release();
+        driver.expect("the parent", () -> driver.shows("/app/b") && !driver.showsPartly("/other/c"));
+        assertThat(driver.count("#past-progress")).isZero();
+
+        driver.click("#deleted-everywhere");
+        driver.expect("all keys", () -> driver.shows("/other/c") && !driver.isUsable("#deleted-parent"));
+
+        driver.click("#deleted-scope");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("/other");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the typed path", () -> driver.shows("/other/c") && !driver.showsPartly("/app/b"));
+        assertThat(count("/")).isEqualTo(1);
     }
 
     @Test

@@ -150,7 +150,7 @@ class V3WindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(AppCommand.HISTORY));
         driver.expect("the previous version", () -> driver.isUsable("#dialog-action"));
         driver.expect("the diff", () -> driver.isUsable("#difference"));
-        assertThat(driver.hasFocus("#past-changes")).isTrue();
+        assertThat(driver.hasFocus("#history-versions")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.expect("the key is restored", () -> get("/app/greeting").startsWith("first"));

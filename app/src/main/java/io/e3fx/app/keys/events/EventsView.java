@@ -66,7 +66,7 @@ final class EventsView extends BorderPane {
             label.setTooltip(new Tooltip());
             label.getTooltip().textProperty().bind(label.textProperty());
         }
-        further.setTooltip(new Tooltip(texts.get("past.further.cost")));
+        further.setTooltip(new Tooltip(texts.get("past.further.tooltip")));
         further.setMinWidth(USE_PREF_SIZE);
         further.setOnAction(_ -> {
             table.requestFocus();

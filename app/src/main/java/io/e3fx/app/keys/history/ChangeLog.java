@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.history;
 
+import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.KeyChange;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -16,16 +16,29 @@ import java.util.Optional;
 
 /**
  * All changes from some revision until now: read from the history, then continued from the page's watch. The cost of a
- * read is unknown beforehand, so each one only doubles the previous one. Confined to the FX thread.
+ * read is unknown beforehand, and etcd scans all its revisions even if the client stops reading, so automatic reads go
+ * back in small steps. Confined to the FX thread.
  */
 final class ChangeLog {
 
-    private static final long FIRST_REVISIONS = 160;
+    static final int MAX_CHANGES = 250_000;
 
-    /** After a larger read, only the user starts another one. */
-    private static final int MAX_CHEAP_CHANGES = 30_000;
+    /** Only the user starts a read that goes further back. */
+    static final long MAX_CHEAP_REVISIONS = 2_500;
 
-    private static final long MAX_CHEAP_VALUE_BYTES = 16L << 20;
+    /** With etcd's default {@code --max-txn-ops}, a step into a bulk overwrite adds at most 32,000 changes. */
+    private static final long STEP_REVISIONS = 250;
+
+    /** The largest change in the number of keys that an automatic read may include. */
+    private static final int MAX_COUNT_DIFFERENCE = 30_000;
+
+    /** Limits the sum of all automatic reads, each of which repeats the previous one. */
+    private static final int MAX_CHEAP_CHANGES = 20_000;
+
+    private static final long MAX_CHEAP_VALUE_BYTES = 32L << 20;
+
+    /** Aborts an automatic read on a cluster that allows larger transactions. */
+    private static final int MAX_AUTOMATIC_CHANGES = 65_000;
 
     private final PastKeys past;
     private final PastRevisions store;
@@ -36,14 +49,16 @@ final class ChangeLog {
     private Optional<Coverage> coverage = Optional.empty();
     private Optional<EtcdException> failure = Optional.empty();
     private long revisions;
+    private long readChanges;
+    private long readValueBytes;
     private boolean isCheap = true;
     private boolean isReading;
 
-    ChangeLog(PastKeys past, PastRevisions store, Key top, Background background, Runnable updated) {
-        this.past = past;
-        this.store = store;
-        this.top = top;
-        this.reading = new Latest(background);
+    ChangeLog(Page page, Runnable updated) {
+        past = page.session().past().orElseThrow();
+        store = page.session().pastRevisions().orElseThrow();
+        top = page.cluster().keys().top();
+        reading = new Latest(page.context().background());
         this.updated = updated;
     }
 
@@ -72,12 +87,12 @@ final class ChangeLog {
         return coverage.map(Coverage::hasOlder).orElse(true);
     }
 
-    /** Reads further back if that is cheap.  */
+    /** Reads further back if that is cheap. */
     void extendIfCheap(long oldest, long newest) {
-        if (!isReading && isCheap && failure.isEmpty() && hasOlder() && revisions < KeyHistory.DEFAULT_REVISIONS) {
-            long wanted = Math.clamp(2 * revisions, FIRST_REVISIONS, KeyHistory.DEFAULT_REVISIONS);
+        if (!isReading && isCheap && failure.isEmpty() && hasOlder() && revisions < MAX_CHEAP_REVISIONS) {
+            long wanted = revisions + STEP_REVISIONS;
             long known = revisions;
-            read(wanted, () -> past.log(top, withoutBulkChange(known, wanted, oldest, newest)));
+            read(wanted, () -> past.log(top, withoutBulkChange(known, wanted, oldest, newest), MAX_AUTOMATIC_CHANGES));
         }
     }
 
@@ -90,6 +105,7 @@ final class ChangeLog {
     private long withoutBulkChange(long known, long wanted, long oldest, long newest)
             throws EtcdException, InterruptedException {
         long keys = count(newest);
+        PastRevisions.Condition isCountNear = revision -> Math.abs(count(revision) - keys) <= MAX_COUNT_DIFFERENCE;
         // The server also sends the revision before the first wanted one.
         long limit = Math.max(oldest, newest - wanted - 1);
         long low = newest - known;
@@ -99,21 +115,8 @@ final class ChangeLog {
                 return wanted;
             }
             low = Math.max(limit, newest - 2 * (newest - low) - 1);
-        } while (isCountNear(keys, low));
-        long high = newest;
-        while (high - low > 1) {
-            long middle = low + (high - low) / 2;
-            if (isCountNear(keys, middle)) {
-                high = middle;
-            } else {
-                low = middle;
-            }
-        }
-        return Math.max(0, newest - high - 1);
-    }
-
-    private boolean isCountNear(long keys, long revision) throws EtcdException, InterruptedException {
-        return Math.abs(count(revision) - keys) <= MAX_CHEAP_CHANGES;
+        } while (isCountNear.holdsAt(low));
+        return Math.max(0, newest - new PastRevisions.Range(low, newest).bisect(isCountNear) - 1);
     }
 
     private long count(long revision) throws EtcdException, InterruptedException {
@@ -123,7 +126,7 @@ final class ChangeLog {
     /** Reads further back whatever it costs, but not more than the needed number of revisions. */
     void extend(long needed) {
         long wanted = Math.min(needed, 2 * Math.max(revisions, isCheap ? KeyHistory.DEFAULT_REVISIONS : 1));
-        read(wanted, () -> past.log(top, wanted));
+        read(wanted, () -> past.log(top, wanted, MAX_CHANGES));
     }
 
     private void read(long wanted, Retries.Call<PastKeys.Log> call) {
@@ -137,9 +140,11 @@ final class ChangeLog {
                     coverage = Optional.of(log.coverage());
                     watched.forEach(this::append);
                     revisions = log.coverage().lastRevision() - log.coverage().firstRevision() + 1;
+                    readChanges += log.changes().size();
+                    readValueBytes += log.valueBytes();
                     isCheap = revisions >= wanted
-                            && log.changes().size() <= MAX_CHEAP_CHANGES
-                            && log.valueBytes() <= MAX_CHEAP_VALUE_BYTES;
+                            && readChanges + log.changes().size() <= MAX_CHEAP_CHANGES
+                            && readValueBytes + log.valueBytes() <= MAX_CHEAP_VALUE_BYTES;
                     isReading = false;
                     updated.run();
                 },
@@ -155,13 +160,7 @@ final class ChangeLog {
         return change.revision() > coverage.map(Coverage::lastRevision).orElse(0L) && changes.add(change);
     }
 
-    void clear() {
+    void cancel() {
         reading.cancel();
-        changes = new ArrayList<>();
-        coverage = Optional.empty();
-        failure = Optional.empty();
-        revisions = 0;
-        isCheap = true;
-        isReading = false;
     }
 }

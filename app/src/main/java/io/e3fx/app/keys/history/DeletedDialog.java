@@ -7,12 +7,13 @@ import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastKeys.Deletions;
 import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import javafx.beans.Observable;
 import javafx.collections.FXCollections;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -31,9 +31,8 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 
 /**
  * Lists deleted keys, grouped by the revision that deleted them. The user can restore whole groups or individual keys.
@@ -42,23 +41,26 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private static final Duration FILTER_DELAY = Duration.ofMillis(150);
 
-    private final Page page;
-    private final Key path;
-    private final PastRevisions revisions;
     private final Consumer<List<KeyEntry>> restore;
-    private final TextField filter = new TextField();
-    private final ListView<Deletion> deletions =
-            list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
-    private final ListView<DeletedKey> keys = list(
-            "deleted-keys", "deleted.keys.accessible", deleted -> deleted.key().toString(), _ -> Icon.KEY);
     private final ObjLongConsumer<Key> travel;
-    private final Button browse = Nodes.button(Icon.HISTORY, text("deleted.browse"), this::browse, Styles.SMALL);
-    private final Button restoreAll = Nodes.button(Icon.REVERT, "", () -> restore(keys.getItems()), Styles.SMALL);
-    private final Label summary = message("");
-    private final Latest filtering;
-
-    private final Latest restoring;
+    private final Key top = page.cluster().keys().top();
+    private final TextField scope = ui.input("scope", "", Styles.SMALL);
+    private final Button parent =
+            ui.button("parent", Icon.CHEVRON_UP, () -> searchIn(typedPath().parent()));
+    private final Button everywhere = ui.button("everywhere", Icon.HOME, () -> searchIn(top));
+    private final TextField filter = ui.filter("filter");
+    private final ListView<Deletion> deletions = list("deletions", this::line, _ -> Icon.DELETE);
+    private final ListView<DeletedKey> keys = list("keys", gone -> gone.key().toString(), _ -> Icon.KEY);
+    private final Button browse = ui.button("browse", Icon.HISTORY, this::browse);
+    private final Button restoreAll = ui.button("restore.all", Icon.REVERT, () -> restore(keys.getItems()));
+    private final Label summary = ui.label("summary", "dialog-sentence");
+    private final Latest filtering = new Latest(page.context().background());
+    private final Latest restoring = new Latest(page.context().background());
     private List<Deletion> all = List.of();
+    private Key path;
+
+    /** A deleted directory is restored as a whole, even if its deletion spanned several revisions. */
+    private boolean selectsAll;
 
     /**
      * Starts to read the deletions.
@@ -66,51 +68,44 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * @param path a key, or the directory that contained the keys
      * @param restore receives the keys to restore, with their values
      */
-    DeletedDialog(
-            Page page,
-            Key path,
-            PastKeys past,
-            PastRevisions revisions,
-            ObjLongConsumer<Key> travel,
-            Consumer<List<KeyEntry>> restore) {
-        super(page, "deleted", path, maxRevisions -> past.deleted(path, maxRevisions));
-        this.page = page;
-        this.path = path;
-        this.revisions = revisions;
-        this.restore = restore;
-        filtering = new Latest(page.context().background());
+    DeletedDialog(Page page, Key path, ObjLongConsumer<Key> travel, Consumer<List<KeyEntry>> restore) {
 
-        restoring = new Latest(page.context().background());
+        super(page, "deleted");
+        this.path = path;
+        this.restore = restore;
         this.travel = travel;
+        resources.add(filtering::cancel);
+        resources.add(restoring::cancel);
         addControls();
         filter.textProperty().subscribe(() -> filter(FILTER_DELAY));
         deletions.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showKeys());
         keys.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showSummary());
 
-        showKeys();
-        read();
+        searchIn(path);
+        selectsAll = !page.cluster().isDirectory(path);
     }
 
     private void addControls() {
-        filter.setId("deleted-filter");
-        filter.setPromptText(text("deleted.filter"));
-        filter.setAccessibleText(text("deleted.filter"));
+        Button search = ui.button("search", Icon.SEARCH, () -> {
+            // A restart would make etcd scan the same revisions again.
+            if (!isSearching() || !typedPath().equals(path)) {
+                searchIn(typedPath());
+            }
+        });
+        Nodes.onKey(scope, KeyCode.ENTER, search::fire);
+        HBox scopes =
+                Nodes.row("connect-row", new Label(ui.text("scope")), Nodes.grow(scope), search, parent, everywhere);
+        content().getChildren().addFirst(scopes);
         // Enter must not trigger the default button before the filter is applied.
         filter.setOnAction(_ -> filter(Duration.ZERO));
-        browse.setId("deleted-browse");
         restoreAll.disableProperty().bind(action().visibleProperty().not());
-        restoreAll.setId("deleted-restore-all");
-        summary.setId("deleted-summary");
         deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         keys.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         SplitPane split = new SplitPane(deletions, keys);
         split.setDividerPositions(0.4);
         split.getStyleClass().addAll("past-frame", "deleted-lists");
-        VBox.setVgrow(split, Priority.ALWAYS);
         HBox buttons = new HBox(browse, Nodes.spacer(), restoreAll);
-        buttons.setAlignment(Pos.CENTER_LEFT);
-        VBox.setVgrow(content(), Priority.ALWAYS);
-        content().getChildren().addAll(filter, split, buttons, summary);
+        Nodes.grow(content()).getChildren().addAll(filter, Nodes.grow(split), buttons, summary);
         addStyleClass("deleted-dialog");
     }
 
@@ -119,20 +114,39 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return deletions;
     }
 
+    private Key typedPath() {
+        return page.session().access().path(scope.getText());
+    }
+
+    private void searchIn(Key wanted) {
+        path = wanted.isAtOrBelow(top) ? wanted : top;
+        scope.setText(path.toString());
+        // The focus must not move to the list, where a repeated Enter would restore keys.
+        scope.requestFocus();
+        List.of(parent, everywhere).forEach(wider -> wider.setDisable(path.equals(top)));
+        selectsAll = false;
+        all = List.of();
+        filtering.cancel();
+        showError("");
+        showDeletions(all);
+        showKeys();
+        read();
+    }
+
+    @Override
+    Retries.Call<Deletions> search(PastKeys past, long revisions) {
+        Key searched = path;
+        return () -> past.deleted(searched, revisions);
+    }
+
     @Override
     void show(Deletions found) {
         all = found.deletions();
         String what = found.isCut()
-                ? text("deleted.cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
-                : text(all.isEmpty() ? "deleted.none" : "deleted.about");
+                ? ui.text("cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
+                : ui.text(all.isEmpty() ? "none" : "about");
         showCoverage(what, found.coverage(), found.isCut());
         filter(Duration.ZERO);
-    }
-
-    @Override
-    void end() {
-        super.end();
-        List.of(filtering, restoring).forEach(Latest::cancel);
     }
 
     private String line(Deletion deletion) {
@@ -140,13 +154,9 @@ final class DeletedDialog extends PastDialog<Deletions> {
         Bytes prefix = deletion.commonPrefix();
         String where = count == 1
                 ? deletion.keys().getFirst().key().toString()
-                : prefix.isEmpty() ? text("deleted.noPrefix") : prefix + "\u2026";
-        String what = text(
-                deletion.omittedCount() == 0 ? "deleted.line" : "deleted.line.part",
-                Texts.number(deletion.revision()),
-                count,
-                count + deletion.omittedCount());
-        return what + "\n" + where;
+                : prefix.isEmpty() ? ui.text("noPrefix") : prefix + "\u2026";
+        String name = deletion.omittedCount() == 0 ? "line" : "line.part";
+        return ui.text(name, deletion.revision(), count, count + deletion.omittedCount()) + "\n" + where;
     }
 
     private void filter(Duration delay) {
@@ -160,15 +170,14 @@ final class DeletedDialog extends PastDialog<Deletions> {
                 this::showDeletions);
     }
 
-    /** A deleted directory is restored as a whole, even if its deletion spanned several revisions. */
     private void showDeletions(List<Deletion> shown) {
         deletions.getSelectionModel().clearSelection();
         deletions.setItems(FXCollections.observableList(shown));
-        deletions.setPlaceholder(Nodes.label(all.isEmpty() ? "" : text("deleted.noMatch"), "dialog-sentence"));
-        if (page.cluster().isDirectory(path)) {
-            deletions.getSelectionModel().selectFirst();
-        } else {
+        deletions.setPlaceholder(Nodes.label(all.isEmpty() ? "" : ui.text("noMatch"), "dialog-sentence"));
+        if (selectsAll) {
             deletions.getSelectionModel().selectAll();
+        } else {
+            deletions.getSelectionModel().selectFirst();
         }
     }
 
@@ -190,14 +199,11 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private void showSummary() {
         List<DeletedKey> wanted = List.copyOf(wanted());
-        summary.setText(page.context()
-                .texts()
-                .join(
-                        text("deleted.summary", wanted.size(), Texts.number(valueBytes(wanted))),
-                        wanted.stream().anyMatch(DeletedKey::hasLease) ? text("restore.lease") : ""));
-        action().setText(text("deleted.action", wanted.size()));
+        String leaseNote = wanted.stream().anyMatch(DeletedKey::hasLease) ? page.text("restore.lease") : "";
+        summary.setText(ui.texts().join(ui.text("summary", wanted.size(), valueBytes(wanted)), leaseNote));
+        action().setText(ui.text("action", wanted.size()));
         action().setDisable(wanted.isEmpty());
-        restoreAll.setText(text("deleted.restoreAll", keys.getItems().size()));
+        restoreAll.setText(ui.text("restore.all", keys.getItems().size()));
         restoreAll.setVisible(wanted.size() < keys.getItems().size());
     }
 
@@ -230,42 +236,37 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private void restore(List<DeletedKey> selection) {
         List<DeletedKey> wanted = List.copyOf(selection);
         if (valueBytes(wanted) > (long) DeletedValues.MAX_RESTORE_MIB << 20) {
-            showError(text("deleted.tooLarge", DeletedValues.MAX_RESTORE_MIB));
+            showError(ui.text("tooLarge", DeletedValues.MAX_RESTORE_MIB));
             return;
         }
         showError("");
-        setBusy(true);
-        IntConsumer progress = count -> page.context()
-                .background()
-                .mailbox()
-                .post(() -> summary.setText(text("deleted.reading", count, wanted.size())));
+        content().setDisable(true);
+        action().setDisable(true);
+        PastRevisions revisions = page.session().pastRevisions().orElseThrow();
+        FxMailbox mailbox = page.context().background().mailbox();
+        IntConsumer progress = count -> mailbox.post(() -> summary.setText(ui.text("reading", count, wanted.size())));
         restoring.request(
                 () -> DeletedValues.read(revisions, wanted, progress),
                 this::valuesRead,
-                failure -> notRestored(text(
-                        "deleted.failed",
+                failure -> notRestored(ui.text(
+                        "failed",
                         failure.is(EtcdException.Reason.COMPACTED)
-                                ? text("past.compacted")
+                                ? page.text("past.compacted")
                                 : page.context().failureMessages().apply(failure))));
     }
 
     private void valuesRead(Optional<List<KeyEntry>> values) {
-        values.ifPresentOrElse(
-                nodes -> {
-                    close();
-                    restore.accept(nodes);
-                },
-                () -> notRestored(text("deleted.incomplete")));
+        if (values.isEmpty()) {
+            notRestored(ui.text("incomplete"));
+        } else {
+            close();
+            restore.accept(values.get());
+        }
     }
 
     private void notRestored(String reason) {
-        setBusy(false);
+        content().setDisable(false);
         showSummary();
         showError(reason);
-    }
-
-    private void setBusy(boolean isBusy) {
-        content().setDisable(isBusy);
-        action().setDisable(isBusy);
     }
 }

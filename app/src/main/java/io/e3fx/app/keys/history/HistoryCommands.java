@@ -6,8 +6,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
-import io.e3fx.app.session.history.PastKeys;
-import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.keyspace.plan.Plan;
@@ -27,8 +25,7 @@ public final class HistoryCommands {
     private final ShownCluster cluster;
     private final OperationCommands operations;
     private final JournaledKeys access;
-    private final PastKeys past;
-    private final PastRevisions revisions;
+
     private final TimeTravelViewModel travel;
 
     /**
@@ -41,10 +38,7 @@ public final class HistoryCommands {
         this.cluster = page.cluster();
         this.operations = operations;
         this.access = access;
-        past = cluster.session().past().orElseThrow();
-        revisions = cluster.session().pastRevisions().orElseThrow();
-        travel = new TimeTravelViewModel(page, past, revisions);
-        page.scope().add(travel::close);
+        travel = new TimeTravelViewModel(page);
     }
 
     /** Registers the commands, and puts the revision bar at the top of the Keys page during time travel. */
@@ -108,7 +102,7 @@ public final class HistoryCommands {
         }
         Key key = selected.get();
         JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
-        new HistoryDialog(page, key, past, this::travelTo, keys, () -> {
+        new HistoryDialog(page, key, this::travelTo, keys, () -> {
                     cluster.readLive();
                     operations.done(page.text("history.done", key), keys.number());
                     cluster.keys().reveal(key);
@@ -118,7 +112,7 @@ public final class HistoryCommands {
 
     /** Offers to restore this key, and the deleted keys below it. */
     public void showDeleted(Key path) {
-        new DeletedDialog(page, path, past, revisions, this::travelTo, this::restore).show();
+        new DeletedDialog(page, path, this::travelTo, this::restore).show();
     }
 
     private void restore(List<KeyEntry> keys) {

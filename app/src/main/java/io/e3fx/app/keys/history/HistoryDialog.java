@@ -1,9 +1,7 @@
 package io.e3fx.app.keys.history;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
@@ -11,6 +9,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
@@ -26,7 +25,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /** Lists the versions of a key, compares each with the current value, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
@@ -36,13 +34,11 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     private final Key key;
     private final KeyAccess access;
-    private final PageContext context;
-
     private final Runnable onRestored;
-    private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
-    private final TextArea value = new FormArea();
+    private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
+    private final TextArea value = ui.named("value", new FormArea(), "code-input");
     private final ComparisonView comparison;
-    private final Label leaseNote;
+    private final Label leaseNote = message(page.text("restore.lease"));
 
     /**
      * Starts reading the versions.
@@ -50,57 +46,48 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
      * @param access writes the restored version
      * @param onRestored called after a successful restore
      */
-    HistoryDialog(
-            Page page, Key key, PastKeys past, ObjLongConsumer<Key> travel, KeyAccess access, Runnable onRestored) {
-        super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));
+    HistoryDialog(Page page, Key key, ObjLongConsumer<Key> travel, KeyAccess access, Runnable onRestored) {
+        super(page, "history");
         this.key = key;
         this.access = access;
-        this.context = page.context();
-
         this.onRestored = onRestored;
-        value.setId("past-value");
+
         value.setEditable(false);
-        value.getStyleClass().add("code-input");
-        value.setAccessibleText(text("history.value"));
-        HBox.setHgrow(value, Priority.ALWAYS);
-        HBox top = new HBox(changes, value);
-        top.getStyleClass().add("past-version");
-        comparison = new ComparisonView(context.background(), context.texts());
+        HBox top = Nodes.row("past-version", changes, Nodes.grow(value));
+        comparison = new ComparisonView(page.context().background(), ui.texts());
+        resources.add(comparison::close);
         comparison.getStyleClass().add("in-dialog");
         comparison.visibleProperty().bind(Bindings.isNotEmpty(changes.getItems()));
-        leaseNote = message(text("restore.lease"));
-        Button browse = Nodes.button(
-                Icon.HISTORY,
-                text("history.browse"),
-                () -> selected().ifPresent(change -> {
-                    close();
-                    travel.accept(key, change.revision() - (change.isDelete() ? 1 : 0));
-                }),
-                Styles.SMALL);
-        browse.setId("history-browse");
+
+        Button browse = ui.button("browse", Icon.HISTORY, () -> {
+            Event change = selected().orElseThrow();
+            close();
+            travel.accept(key, change.revision() - (change.isDelete() ? 1 : 0));
+        });
         browse.disableProperty()
                 .bind(changes.getSelectionModel().selectedItemProperty().isNull());
+        content().getChildren().addFirst(Nodes.paragraph(key.toString(), "dialog-path"));
         content().getChildren().addAll(top, browse, comparison, leaseNote);
         changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected());
         read();
     }
 
     private String line(Event change) {
-        return text(
-                "history." + (change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET"),
-                Texts.number(change.node().modRevision()));
+        return ui.text(change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET", change.revision());
     }
 
     private static Icon icon(Event change) {
-        if (change.isDelete()) {
-            return Icon.DELETE;
-        }
-        return change.isCreate() ? Icon.ADD_KEY : Icon.EDIT;
+        return change.isDelete() ? Icon.DELETE : change.isCreate() ? Icon.ADD_KEY : Icon.EDIT;
     }
 
     @Override
     protected Node firstFocus() {
         return changes;
+    }
+
+    @Override
+    Retries.Call<PastKeys.Changes> search(PastKeys past, long revisions) {
+        return () -> past.versions(key, revisions);
     }
 
     /** Selects the version before the current one. */
@@ -110,15 +97,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         changes.getItems().setAll(found);
         changes.getSelectionModel().select(Math.min(1, found.size() - 1));
         showCoverage(
-                found.isEmpty() ? text("history.none") : result.isCut() ? text("past.cut") : "",
+                found.isEmpty() ? ui.text("none") : result.isCut() ? page.text("past.cut") : "",
                 result.coverage(),
                 result.isCut());
-    }
-
-    @Override
-    void end() {
-        super.end();
-        comparison.close();
     }
 
     private Optional<Event> selected() {
@@ -143,8 +124,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         Nodes.show(leaseNote, selectedLease() != 0 && now().isDelete());
         if (selected().isPresent()) {
             comparison.show(
-                    text(
-                            now().isDelete() ? "history.difference.gone" : "history.difference",
+                    ui.text(
+                            now().isDelete() ? "difference.gone" : "difference",
                             Texts.number(now().node().modRevision())),
                     then.orElse(Bytes.EMPTY),
                     now().node().value().orElse(Bytes.EMPTY));
@@ -159,7 +140,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         boolean isGone = now().isDelete();
         showError("");
         action().setDisable(true);
-        context.background()
+        page.context()
+                .background()
                 .run(
                         () -> isGone
                                 ? access.restore(key, old, lease)
@@ -174,12 +156,12 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 onRestored.run();
             }
             case WriteOutcome.Conflict _ -> {
-                showError(text("history.conflict"));
+                showError(ui.text("conflict"));
                 read();
             }
             case WriteOutcome.Rejected(var problem) ->
-                showError(context.failureMessages().apply(problem));
-            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+                showError(page.context().failureMessages().apply(problem));
+            case WriteOutcome.Unknown _ -> showError(page.text("problem.unknown"));
         }
     }
 }

@@ -4,22 +4,24 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
-import javafx.scene.control.Tooltip;
-import org.jspecify.annotations.Nullable;
+import javafx.scene.control.ProgressBar;
 
 /**
  * A dialog that searches the cluster's newest revisions, and older ones on request.
@@ -28,25 +30,18 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class PastDialog<R> extends RequestDialog {
 
-    /** Reads the history in the cluster's newest revisions. */
-    interface Reading<R> {
-        R read(long maxRevisions) throws EtcdException, InterruptedException;
-    }
-
-    private final Page page;
-    private final Reading<R> reading;
+    final Page page;
+    final Controls ui;
+    final Subscriptions resources = new Subscriptions();
     private final Latest latest;
-    private final Label message = message("");
-    private final Button further = Nodes.button(Icon.HISTORY, "", this::searchFurther, Styles.SMALL);
+    private final Label message;
+    private final Button further;
+    private final ProgressBar progress = new ProgressBar();
+    private int searchCount;
     private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
 
-    /**
-     * Shows nothing until {@link #read} is called.
-     *
-     * @param name the prefix of its texts
-     * @param path the key or directory that is searched
-     */
-    PastDialog(Page page, String name, Key path, Reading<R> reading) {
+    /** Shows nothing until {@link #read} is called. {@code name} is the prefix of its texts and IDs. */
+    PastDialog(Page page, String name) {
         super(
                 page.host().window(),
                 Icon.HISTORY,
@@ -54,28 +49,41 @@ abstract class PastDialog<R> extends RequestDialog {
                 page.text(name + ".action", 0),
                 page.text("run.close"));
         this.page = page;
-        this.reading = reading;
+        ui = new Controls(page.context().texts(), name);
+        Controls shared = new Controls(ui.texts(), "past");
         latest = new Latest(page.context().background());
-        message.setId("past-sentence");
-        further.setId("past-further");
-        further.setTooltip(new Tooltip(text("past.further.cost")));
-        Label title = Nodes.label(path.toString(), "dialog-path");
-        title.setWrapText(true);
+        message = shared.label("sentence", "dialog-sentence");
+        further = shared.button("further", Icon.HISTORY, this::searchFurther);
+        shared.named("progress", progress, Styles.SMALL).setMaxWidth(Double.MAX_VALUE);
         content().getStyleClass().add("past");
-        content().getChildren().addAll(title, message, further);
+        content().getChildren().addAll(message, progress, further);
         action().setDisable(true);
         denyWhen(page.availability().denial(Need.RESTORE));
         widen();
-        onClosed(this::end);
+        resources.add(latest::cancel);
+        onClosed(resources::close);
     }
 
     /** Starts a search, and cancels the one in progress. */
     final void read() {
-        message.setText(text("past.reading"));
-        Nodes.show(message, true);
+        message.setText(page.text("past.reading"));
+        Nodes.show(progress, true);
         Nodes.show(further, false);
-        long revisions = maxRevisions;
-        latest.request(() -> reading.read(revisions), this::show, this::showProblem);
+        int search = ++searchCount;
+        FxMailbox mailbox = page.context().background().mailbox();
+        LongConsumer showCount = count -> mailbox.post(() -> {
+            if (search == searchCount) {
+                message.setText(page.text("past.reading.count", count));
+            }
+        });
+        PastKeys past = page.cluster().session().past().orElseThrow().withProgress(showCount);
+        latest.request(search(past, maxRevisions), this::show, this::showProblem);
+    }
+
+    abstract Retries.Call<R> search(PastKeys past, long revisions);
+
+    final boolean isSearching() {
+        return progress.isVisible();
     }
 
     private void searchFurther() {
@@ -94,41 +102,25 @@ abstract class PastDialog<R> extends RequestDialog {
      * @param isCut whether the result has reached its limit, so that looking further back would add nothing
      */
     final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isCut) {
-        Texts texts = page.context().texts();
+        Texts texts = ui.texts();
         message.setText(texts.join(about, CoverageTexts.message(coverage, texts)));
-        Nodes.show(message, !message.getText().isEmpty());
+        Nodes.show(progress, false);
         further.setText(CoverageTexts.action(coverage, texts));
         Nodes.show(further, !isCut && !coverage.isExhaustive());
     }
 
     private void showProblem(EtcdException failure) {
-        Nodes.show(message, false);
+        message.setText("");
+        Nodes.show(progress, false);
         showError(page.context().failureMessages().apply(failure));
         action().setDisable(true);
     }
 
-    final String text(String name, Object... arguments) {
-        return page.text(name, arguments);
-    }
-
-    /** Cancels pending work when the dialog closes. */
-    void end() {
-        latest.cancel();
-    }
-
     /** A list whose rows have a text and an icon. */
-    final <T> ListView<T> list(String id, String accessibleText, Function<T, String> line, Function<T, Icon> icon) {
-        ListView<T> list = new ListView<>();
-        list.setId(id);
-        list.setAccessibleText(text(accessibleText));
-        list.setCellFactory(_ -> new ListCell<>() {
-            @Override
-            protected void updateItem(@Nullable T item, boolean isEmpty) {
-                super.updateItem(item, isEmpty);
-                setText(isEmpty || item == null ? null : line.apply(item));
-                setGraphic(isEmpty || item == null ? null : new IconView(icon.apply(item)));
-            }
+    final <T> ListView<T> list(String name, Function<T, String> line, Function<T, Icon> icon) {
+        return ui.list(name, (cell, item) -> {
+            cell.setText(line.apply(item));
+            cell.setGraphic(icon.apply(item).view());
         });
-        return list;
     }
 }

@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.history.TimeTravelViewModel.State;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -14,9 +15,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The controls of time travel, above the tree and the editor. */
@@ -25,7 +24,7 @@ final class RevisionBar extends VBox {
     private static final int SLIDER_STEPS = 100;
 
     private final CommandTable commands;
-    private final Texts texts;
+    private final Controls ui;
     private final TextField revision = new TextField();
     private final Slider slider = new Slider();
     private final Label age = Nodes.label("", "revision-age");
@@ -37,63 +36,41 @@ final class RevisionBar extends VBox {
 
     RevisionBar(TimeTravelViewModel model, CommandTable commands, Texts texts) {
         this.commands = commands;
-        this.texts = texts;
+        ui = new Controls(texts, "revision");
         setId("revision-bar");
-        Label title = Nodes.label(texts.get("travel.heading"), "revision-title");
+        Label title = ui.named("heading", new Label(), "revision-title");
         title.setGraphic(Icon.HISTORY.view());
         title.setLabelFor(revision);
-        title.setMinWidth(USE_PREF_SIZE);
-        revision.setId("revision");
-        revision.getStyleClass().add(Styles.SMALL);
-        revision.setAccessibleText(texts.get("travel.revision"));
-        revision.setTooltip(new Tooltip(texts.get("travel.invalid")));
+        ui.named("number", revision, Styles.SMALL).setId("revision");
         revision.setOnAction(_ -> {
             shownRevision = 0;
             model.openTyped(revision.getText());
         });
-        slider.setId("revision-slider");
-        slider.getStyleClass().add(Styles.SMALL);
-        slider.setAccessibleText(texts.get("travel.revision"));
         slider.valueProperty().subscribe((_, value) -> {
             if (!isUpdating) {
                 model.moveTo(Math.round(value.doubleValue()));
             }
         });
-        HBox.setHgrow(slider, Priority.ALWAYS);
-        message.setId("revision-message");
-        further = button("further", Icon.SEARCH, "past.further", model::searchFurther);
-        further.setTooltip(new Tooltip(texts.get("past.further.cost")));
-        oldest = button(
+        further = new Controls(texts, "past").button("further", Icon.SEARCH, model::searchFurther);
+        oldest = ui.button(
                 "oldest",
                 Icon.HISTORY,
-                "travel.oldest",
                 () -> model.moveTo(model.stateProperty().get().oldest()));
         Button restore = button("restore", AppCommand.RESTORE_KEYS);
         restore.getStyleClass().add(Styles.ACCENT);
         Button leave = button("leave", Icon.CLOSE, "travel.leave", () -> commands.run(AppCommand.BROWSE_REVISION));
-        getChildren()
-                .addAll(
-                        new HBox(
-                                title,
-                                revision,
-                                button("previous", AppCommand.PREVIOUS_CHANGE),
-                                button("next", AppCommand.NEXT_CHANGE),
-                                slider,
-                                age,
-                                leave),
-                        new HBox(
-                                message,
-                                further,
-                                oldest,
-                                Nodes.spacer(),
-                                button("deleted", AppCommand.DELETED),
-                                restore));
-        addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ESCAPE) {
-                press.consume();
-                leave.fire();
-            }
-        });
+        HBox position = new HBox(
+                title,
+                revision,
+                button("previous", AppCommand.PREVIOUS_CHANGE),
+                button("next", AppCommand.NEXT_CHANGE),
+                Nodes.grow(ui.named("slider", slider, Styles.SMALL)),
+                age,
+                leave);
+        Button deleted = button("deleted", AppCommand.DELETED);
+        HBox changes = new HBox(message, ui.id("further", further), oldest, Nodes.spacer(), deleted, restore);
+        getChildren().addAll(position, changes);
+        Nodes.onKey(this, KeyCode.ESCAPE, leave::fire);
         model.stateProperty().subscribe(this::show);
     }
 
@@ -102,7 +79,6 @@ final class RevisionBar extends VBox {
     }
 
     private void show(State state) {
-
         // Other updates must not replace what the user is typing.
         if (state.revision() != shownRevision) {
             shownRevision = state.revision();
@@ -117,7 +93,7 @@ final class RevisionBar extends VBox {
             slider.setBlockIncrement(Math.ceil((slider.getMax() - slider.getMin()) / SLIDER_STEPS));
             isUpdating = false;
         }
-        age.setText(texts.get("travel.age", state.newest() - state.revision()));
+        age.setText(ui.text("age", state.newest() - state.revision()));
         message.setText(state.message());
         Nodes.show(further, state.canSearch());
         Nodes.show(oldest, state.isCompacted());
@@ -127,15 +103,14 @@ final class RevisionBar extends VBox {
         Button button = button(id, command.icon().orElse(Icon.DELETE), command.text(), () -> commands.run(command));
         button.disableProperty().bind(commands.enabledProperty(command).not());
         command.shortcut()
-                .ifPresent(keys -> button.setTooltip(new Tooltip(texts.get(
-                        "travel.ofSelection", KeyCombination.valueOf(keys).getDisplayText()))));
+                .ifPresent(keys -> button.setTooltip(new Tooltip(
+                        ui.text("ofSelection", KeyCombination.valueOf(keys).getDisplayText()))));
         return button;
     }
 
     private Button button(String id, Icon icon, String text, Runnable action) {
-        Button button = Nodes.button(icon, texts.get(text), action, Styles.SMALL);
-        button.setId("revision-" + id);
+        Button button = Nodes.button(icon, ui.texts().get(text), action, Styles.SMALL);
         button.setMinWidth(USE_PREF_SIZE);
-        return button;
+        return ui.id(id, button);
     }
 }

@@ -6,10 +6,8 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.history.KeyChange;
-import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
@@ -17,7 +15,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +23,9 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.util.Subscription;
 
 /** Moves the Keys page between revisions, and marks the changes since the displayed one. Confined to the FX thread. */
-final class TimeTravelViewModel implements AutoCloseable {
+final class TimeTravelViewModel {
 
     /**
      * What the revision bar shows.
@@ -50,14 +46,14 @@ final class TimeTravelViewModel implements AutoCloseable {
     private static final Duration COMPACTION_POLL = Duration.ofSeconds(5);
 
     private final Page page;
+    private final Texts texts;
     private final ShownCluster cluster;
     private final PastRevisions revisions;
-    private final ChangeLog log;
     private final Latest checking;
     private final Latest marking;
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State(0, 1, 1, false, "", false));
-    private final Subscription following;
+    private ChangeLog log;
     private Optional<ChangeMarks> marks = Optional.empty();
     private long revision;
     private long oldest = 1;
@@ -67,15 +63,17 @@ final class TimeTravelViewModel implements AutoCloseable {
     /** The direction of a step that waits for older changes, or 0. */
     private int pendingStep;
 
-    TimeTravelViewModel(Page page, PastKeys past, PastRevisions revisions) {
+    TimeTravelViewModel(Page page) {
         this.page = page;
         this.cluster = page.cluster();
-        this.revisions = revisions;
-        Background background = page.context().background();
-        checking = new Latest(background);
-        marking = new Latest(background);
-        log = new ChangeLog(past, revisions, cluster.keys().top(), background, this::logUpdated);
-        following = cluster.sourceProperty().subscribe((_, _) -> sourceChanged());
+        texts = page.context().texts();
+        revisions = cluster.session().pastRevisions().orElseThrow();
+
+        checking = new Latest(page.context().background());
+        marking = new Latest(page.context().background());
+        log = new ChangeLog(page, this::logUpdated);
+        page.scope().add(cluster.sourceProperty().subscribe((_, _) -> sourceChanged()));
+        page.scope().add(this::stop);
         cluster.onWatchUpdates(this::accept);
     }
 
@@ -95,7 +93,8 @@ final class TimeTravelViewModel implements AutoCloseable {
     }
 
     void openTyped(String typed) {
-        parse(typed).ifPresentOrElse(wanted -> open(wanted, () -> {}), () -> publish(page.text("travel.invalid")));
+        parse(typed)
+                .ifPresentOrElse(wanted -> open(wanted, () -> {}), () -> publish(texts.get("revision.number.tooltip")));
     }
 
     void moveTo(long wanted) {
@@ -125,7 +124,7 @@ final class TimeTravelViewModel implements AutoCloseable {
             log.extendIfCheap(oldest, newest);
             publish("");
         } else {
-            publish(page.text(direction < 0 ? "travel.noEarlier" : "travel.noLater", path));
+            publish(texts.get(direction < 0 ? "travel.noEarlier" : "travel.noLater", path));
         }
     }
 
@@ -133,12 +132,6 @@ final class TimeTravelViewModel implements AutoCloseable {
         // One percent more, because the cluster keeps writing.
         log.extend(pendingStep == 0 ? Math.ceilDiv((newest - revision + 1) * 101, 100) : Long.MAX_VALUE);
         publish("");
-    }
-
-    @Override
-    public void close() {
-        following.unsubscribe();
-        stop();
     }
 
     private void open(long wanted, Duration quiet, Runnable opened) {
@@ -150,7 +143,7 @@ final class TimeTravelViewModel implements AutoCloseable {
                     revision = Math.clamp(asked, oldest, newest);
                     notice = asked == revision
                             ? ""
-                            : page.text(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
+                            : texts.get(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
                     if (revision != shown()) {
                         cluster.readFrom(new KeySource.Past(revision, revisions.keysAt(revision)));
                     }
@@ -201,7 +194,12 @@ final class TimeTravelViewModel implements AutoCloseable {
         revision = 0;
         checking.cancel();
         marking.cancel();
-        log.clear();
+        resetLog();
+    }
+
+    private void resetLog() {
+        log.cancel();
+        log = new ChangeLog(page, this::logUpdated);
     }
 
     private void logUpdated() {
@@ -226,7 +224,7 @@ final class TimeTravelViewModel implements AutoCloseable {
                         log.changes().listIterator(known.size()).forEachRemaining(built::accept);
                         showMarks(Optional.of(built));
                     });
-        } else if (newest - since <= KeyHistory.DEFAULT_REVISIONS) {
+        } else if (newest - since <= ChangeLog.MAX_CHEAP_REVISIONS) {
             log.extendIfCheap(oldest, newest);
         }
         showMarks(Optional.empty());
@@ -237,8 +235,8 @@ final class TimeTravelViewModel implements AutoCloseable {
             return;
         }
         for (WatchUpdate update : updates) {
-            if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * PastKeys.MAX_LOGGED_CHANGES) {
-                log.clear();
+            if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * ChangeLog.MAX_CHANGES) {
+                resetLog();
                 mark();
             } else if (update instanceof WatchUpdate.Changed(Event event) && isWrite(event)) {
                 KeyChange change = KeyChange.of(event);
@@ -271,18 +269,18 @@ final class TimeTravelViewModel implements AutoCloseable {
                 && !log.isReading()
                 && (pendingStep != 0 || !log.hasChangesAfter(revision));
         String message = revision < oldest
-                ? page.text("travel.compacted", revision, oldest)
-                : page.context().texts().join(notice, canSearch ? whyUnknown() : summary(isShown));
+                ? texts.get("travel.compacted", revision, oldest)
+                : texts.join(notice, canSearch ? whyUnknown() : summary(isShown));
         state.set(new State(revision, oldest, newest, isShown, message, canSearch));
     }
 
     private String whyUnknown() {
-        Texts texts = page.context().texts();
+
         return texts.join(
                 texts.get(log.hasChangesAfter(revision) ? "travel.notFound" : "travel.unmarked"),
                 log.failure()
-                        .map(failure -> failure instanceof TooLargeException
-                                ? texts.get("travel.tooMany", PastKeys.MAX_LOGGED_CHANGES)
+                        .map(failure -> failure instanceof TooLargeException tooLarge
+                                ? texts.get("travel.tooMany", tooLarge.count())
                                 : page.context().failureMessages().apply(failure))
                         .or(() -> log.coverage()
                                 .filter(read -> read.firstRevision() <= read.lastRevision())
@@ -292,15 +290,11 @@ final class TimeTravelViewModel implements AutoCloseable {
 
     private String summary(boolean isShown) {
         if (!isShown || marks.isEmpty() || log.isReading()) {
-            return page.text("past.reading");
+            return texts.get("past.reading");
         }
         ChangeMarks.Tally all = marks.get().of(cluster.keys().top(), true);
-        return page.context()
-                .texts()
-                .join(
-                        revision == newest
-                                ? page.text("travel.hint")
-                                : all.describe(page.context().texts()),
-                        log.coverage().orElseThrow().isConfirmed() ? "" : page.text("past.unconfirmed"));
+        return texts.join(
+                revision == newest ? texts.get("travel.hint") : all.describe(texts),
+                log.coverage().orElseThrow().isConfirmed() ? "" : texts.get("past.unconfirmed"));
     }
 }

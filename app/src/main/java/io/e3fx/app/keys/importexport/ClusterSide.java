@@ -3,8 +3,10 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.keyspace.plan.Differences;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
 /** Compares with a directory in any open cluster, including the current one. */
@@ -49,8 +52,14 @@ final class ClusterSide implements ComparisonSide {
 
     @Override
     public List<Node> fields() {
+        Label note = new Controls(texts, "compare").label("past", "remark");
+        cluster.valueProperty()
+                .subscribe(other -> note.setText(
+                        other.source() instanceof KeySource.Past past
+                                ? texts.get("compare.with.past", past.revision())
+                                : ""));
         return List.of(
-                RequestDialog.field(texts.get("compare.with.cluster"), cluster),
+                Nodes.column("field", RequestDialog.field(texts.get("compare.with.cluster"), cluster), note),
                 RequestDialog.field(texts.get("compare.with.directory"), directory));
     }
 

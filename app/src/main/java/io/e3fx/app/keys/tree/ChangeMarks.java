@@ -73,6 +73,10 @@ public final class ChangeMarks {
         return isDirectory ? own.plus(directories.getOrDefault(path, Tally.NONE), 1) : own;
     }
 
+    public int addedBelow(Key directory) {
+        return directories.getOrDefault(directory, Tally.NONE).added();
+    }
+
     /** Adds rows without values for the children that did not exist yet. */
     Children withAdded(Key directory, Children listed) {
         Children all = listed;
@@ -81,9 +85,7 @@ public final class ChangeMarks {
                 break;
             }
             if (listed.indexOf(child) < 0) {
-                boolean isDirectory =
-                        directories.getOrDefault(child, Tally.NONE).added() > 0;
-                all = all.plus(new TreeEntry(child, isDirectory, "", false, Optional.empty(), 0, 0, 0));
+                all = all.plus(new TreeEntry(child, addedBelow(child) > 0, "", false, Optional.empty(), 0, 0, 0));
             }
         }
         return all;

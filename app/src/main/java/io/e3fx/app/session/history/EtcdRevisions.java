@@ -13,8 +13,9 @@ public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys)
     @Override
     public Range available(long knownOldest) throws EtcdException, InterruptedException {
         long newest = client.confirm().etcdIndex().orElse(1);
-        long first = Math.min(knownOldest, newest);
-        return new Range(isCompacted(first) ? oldest(first, newest) : first, newest);
+        Range known = new Range(Math.min(knownOldest, newest), newest);
+        // A range request's error does not include the compacted revision.
+        return isReadable(known.oldest()) ? known : new Range(known.bisect(this::isReadable), newest);
     }
 
     @Override
@@ -22,31 +23,13 @@ public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys)
         return keys.apply(client.at(revision));
     }
 
-    /**
-     * Finds the oldest readable revision by binary search, because a range request's error does not include the
-     * compacted revision.
-     */
-    private long oldest(long compacted, long current) throws EtcdException, InterruptedException {
-        long low = compacted;
-        long high = current;
-        while (high - low > 1) {
-            long middle = low + (high - low) / 2;
-            if (isCompacted(middle)) {
-                low = middle;
-            } else {
-                high = middle;
-            }
-        }
-        return high;
-    }
-
-    private boolean isCompacted(long revision) throws EtcdException, InterruptedException {
+    private boolean isReadable(long revision) throws EtcdException, InterruptedException {
         try {
             var _ = client.at(revision).confirm();
-            return false;
+            return true;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.COMPACTED)) {
-                return true;
+                return false;
             }
             throw rejected;
         }

@@ -10,13 +10,14 @@ import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Watch;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * Reads key history from the cluster's most recent {@code maxRevisions} revisions. Methods block and are cancelled by
@@ -33,7 +34,7 @@ public final class PastKeys {
     /** The maximum total size of the listed key names. */
     public static final int MAX_DELETED_KEY_MIB = 32;
 
-    public static final int MAX_LOGGED_CHANGES = 250_000;
+    private static final int PROGRESS_CHANGES = 1_000;
 
     /**
      * The deletions that were found. Immutable.
@@ -72,35 +73,42 @@ public final class PastKeys {
         this.history = history;
     }
 
+    /** Returns a view that reports, on the reading thread, how many changes it has received. */
+    public PastKeys withProgress(LongConsumer progress) {
+        AtomicLong count = new AtomicLong();
+        return new PastKeys(
+                keys,
+                (key, scope, maxRevisions, sink) -> history.past(key, scope, maxRevisions, event -> {
+                    sink.accept(event);
+                    if (count.incrementAndGet() % PROGRESS_CHANGES == 0) {
+                        progress.accept(count.get());
+                    }
+                }));
+    }
+
     /**
      * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
      * the searched revisions.
      */
     public Changes versions(Key key, long maxRevisions) throws EtcdException, InterruptedException {
-        Newest<Long> newest = new Newest<>();
+        Newest newest = new Newest();
         Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
-            if (newest.isEmpty()) {
-                event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
+            if (newest.changes.isEmpty()) {
+                event.prevNode().map(PastKeys::version).ifPresent(newest::add);
             }
-            newest.add(index(event), event.withNodes(event.node(), Optional.empty()));
+            newest.add(event.withNodes(event.node(), Optional.empty()));
         });
-        if (newest.isEmpty()) {
+        if (newest.changes.isEmpty()) {
             // The key has not changed in the searched revisions.
-            keys.get(key)
-                    .filter(now -> now.value().isPresent())
-                    .ifPresent(now -> newest.add(now.modRevision(), version(now)));
+            keys.get(key).filter(now -> now.value().isPresent()).ifPresent(now -> newest.add(version(now)));
         }
         return newest.found(coverage);
     }
 
     /** Returns all changes to a key or directory, each with the previous value. */
     public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
-        Newest<Map.Entry<Long, Key>> newest = new Newest<>();
-        return newest.found(history.past(
-                place.key(),
-                place.scope(),
-                maxRevisions,
-                event -> newest.add(Map.entry(index(event), event.node().key()), event)));
+        Newest newest = new Newest();
+        return newest.found(history.past(place.key(), place.scope(), maxRevisions, newest::add));
     }
 
     /** The keys at or below a path that do not exist now, grouped by their last deletion. */
@@ -111,13 +119,13 @@ public final class PastKeys {
         return new Deletions(collector.deletions(), coverage, collector.isCut());
     }
 
-    /** Throws {@link TooLargeException} as soon as there are more than {@link #MAX_LOGGED_CHANGES}. */
-    public Log log(Key path, long maxRevisions) throws EtcdException, InterruptedException {
+    /** Throws {@link TooLargeException} as soon as there are more than {@code maxChanges}. */
+    public Log log(Key path, long maxRevisions, int maxChanges) throws EtcdException, InterruptedException {
         List<KeyChange> changes = new ArrayList<>();
         AtomicLong valueBytes = new AtomicLong();
         try {
             Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
-                if (changes.size() == MAX_LOGGED_CHANGES) {
+                if (changes.size() == maxChanges) {
                     throw new CancellationException();
                 }
                 changes.add(KeyChange.of(event));
@@ -135,38 +143,23 @@ public final class PastKeys {
         return isNew ? Event.create(node) : Event.put(node, Optional.empty());
     }
 
-    private static long index(Event event) {
-        return event.node().modRevision();
-    }
-
     /** The newest changes, within bounds. Confined to one thread. */
-    private static final class Newest<K> {
-        private final Map<K, Event> changes = new LinkedHashMap<>();
+    private static final class Newest {
+        private final Deque<Event> changes = new ArrayDeque<>();
         private long bytes;
         private boolean isCut;
 
-        boolean isEmpty() {
-            return changes.isEmpty();
-        }
-
-        void add(K name, Event event) {
-            changes.put(name, event);
+        void add(Event event) {
+            changes.add(event);
             bytes += size(event);
             while (changes.size() > BOUNDS.maxNodes() || (bytes > BOUNDS.maxValueBytes() && changes.size() > 1)) {
-                remove(changes.keySet().iterator().next());
+                bytes -= size(changes.remove());
                 isCut = true;
             }
         }
 
-        void remove(K name) {
-            Event removed = changes.remove(name);
-            if (removed != null) {
-                bytes -= size(removed);
-            }
-        }
-
         Changes found(Coverage coverage) {
-            return new Changes(List.copyOf(changes.values()).reversed(), coverage, isCut);
+            return new Changes(List.copyOf(changes).reversed(), coverage, isCut);
         }
 
         private static long size(Event event) {

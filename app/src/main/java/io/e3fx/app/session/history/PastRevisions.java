@@ -6,7 +6,21 @@ import io.e3fx.client.kv.KeyAccess;
 /** The keys as they were at earlier revisions. Thread-safe. */
 public interface PastRevisions {
 
-    record Range(long oldest, long newest) {}
+    interface Condition {
+        boolean holdsAt(long revision) throws EtcdException, InterruptedException;
+    }
+
+    record Range(long oldest, long newest) {
+        /** Finds the first revision that meets a condition, which must fail at the oldest and hold at the newest. */
+        public long bisect(Condition condition) throws EtcdException, InterruptedException {
+            if (newest - oldest <= 1) {
+                return newest;
+            }
+            long middle = oldest + (newest - oldest) / 2;
+            return (condition.holdsAt(middle) ? new Range(oldest, middle) : new Range(middle, newest))
+                    .bisect(condition);
+        }
+    }
 
     /** The revisions that can be read. Blocks; takes two requests if {@code knownOldest} is still the oldest. */
     Range available(long knownOldest) throws EtcdException, InterruptedException;

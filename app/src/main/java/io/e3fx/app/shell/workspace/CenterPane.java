@@ -10,10 +10,13 @@ import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -30,6 +33,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final EditorView editor;
     private final DirectoryView directory;
     private final BooleanProperty hasDetails = new SimpleBooleanProperty(true);
+    private final Texts texts;
+    private final EmptyState addedLater = new EmptyState();
     private final Banner denial = new Banner();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -46,6 +51,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             ObjectProperty<ColumnWidths> columns,
             PageContext context) {
         this.cluster = cluster;
+        texts = context.texts();
         denial.setId("write-denied");
         setTop(tabs);
         editor = new EditorView(
@@ -56,6 +62,11 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 new WindowChanges(cluster.changes(), context.texts()));
         directory = new DirectoryView(cluster.keys(), commands, columns, context.texts(), context.clock());
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
+        subscriptions.watch(cluster.keys().linesProperty(), _ -> {
+            if (cluster.editor().stateProperty().get() instanceof EditState.Gone gone) {
+                show(gone);
+            }
+        });
     }
 
     /** False for a directory, unless it is a v2 directory whose TTL is counting down. */
@@ -114,7 +125,16 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         Optional<Key> path = state.path();
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
-        if (state.typed().isEmpty()
+        int added =
+                state instanceof EditState.Gone gone ? cluster.keys().marks().addedBelow(gone.key()) : 0;
+        if (added > 0) {
+            addedLater.display(
+                    Icon.ADD_DIRECTORY,
+                    texts.get("past.added.title"),
+                    texts.get("past.added", added, path.orElseThrow()));
+            setCenter(addedLater);
+            hasDetails.set(false);
+        } else if (state.typed().isEmpty()
                 && (isDirectory
                         || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
             directory.show(path.orElse(Key.ROOT));

@@ -1,9 +1,11 @@
 package io.e3fx.app.session.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
@@ -11,6 +13,7 @@ import io.e3fx.client.kv.KeyNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PastKeysTest {
@@ -40,6 +43,25 @@ class PastKeysTest {
                 .startsWith("/d/last")
                 .endsWith("/d/1");
         assertThat(result.isCut()).isTrue();
+    }
+
+    @Test
+    void logsUpToItsLimit() throws Exception {
+        deleted("/a", 2);
+        deleted("/b", 3);
+
+        assertThat(found(0).log(Key.ROOT, 100, 2).changes()).hasSize(2);
+        assertThatThrownBy(() -> found(0).log(Key.ROOT, 100, 1)).isInstanceOf(TooLargeException.class);
+    }
+
+    @Test
+    void reportsProgressOncePerThousandChanges() throws Exception {
+        IntStream.range(0, 2_500).forEach(i -> deleted("/" + i, 2));
+        List<Long> counts = new ArrayList<>();
+
+        assertThat(keys(found(0).withProgress(counts::add).deleted(Key.ROOT, 100)))
+                .hasSize(2_500);
+        assertThat(counts).containsExactly(1_000L, 2_000L);
     }
 
     @Test

@@ -85,7 +85,12 @@ public final class AotTrainingRun extends Application {
     }
 
     private void browseKeys() {
-        when(page -> hasRead(page, Key.ROOT), page -> page.run(AppCommand.LOAD_SAMPLES));
+        when(
+                page -> hasRead(page, Key.ROOT)
+                        && page.commands()
+                                .enabledProperty(AppCommand.LOAD_SAMPLES)
+                                .get(),
+                page -> page.run(AppCommand.LOAD_SAMPLES));
         when(
                 page -> page.keys()
                         .treeProperty()

@@ -88,6 +88,7 @@ class ShellWindowTest extends KitWindow {
         assertThat(enabled(all)).containsExactly(all);
         driver.advance(Duration.ofSeconds(10));
         assertThat(enabled(all)).containsExactly(AppCommand.EDIT);
+        assertThat(driver.isUsable("#full-history")).isFalse();
         driver.open("leases");
         assertThat(driver.isUsable("#leases-grant")).isFalse();
 
@@ -110,6 +111,10 @@ class ShellWindowTest extends KitWindow {
         expectBadge("NOSPACE");
         assertThat(enabled(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.TTL, AppCommand.EDIT, AppCommand.DELETE))
                 .containsExactly(AppCommand.EDIT, AppCommand.DELETE);
+        driver.choose(AppCommand.DELETE);
+        driver.click("#dialog-action");
+        assertThat(enabled(ChangesTool.UNDO)).isEmpty();
+        assertThat(cluster.entries()).isEmpty();
     }
 
     @Test

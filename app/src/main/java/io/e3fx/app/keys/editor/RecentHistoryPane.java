@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.history.RecentVersions;
@@ -10,12 +9,10 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -43,18 +40,21 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     /**
      * Creates an empty pane.
      *
-     * @param showAll opens the whole history of the selected key
+     * @param showAll the button that opens the whole history of the selected key
      */
-    public RecentHistoryPane(PastRevisions revisions, Background background, Texts texts, Runnable showAll) {
+    public RecentHistoryPane(PastRevisions revisions, Background background, Texts texts, Node showAll) {
         this.revisions = revisions;
         this.reading = new Latest(background);
         this.texts = texts;
         getStyleClass().add("recent-history");
         rows.setId("recent-versions");
-        Button all = Nodes.button(Icon.HISTORY, texts.get("details.history.all"), showAll, Styles.SMALL);
-        all.setId("full-history");
+        showAll.setId("full-history");
         getChildren()
-                .addAll(Nodes.label(texts.get("details.history"), "section-title", "later-section"), rows, note, all);
+                .addAll(
+                        Nodes.label(texts.get("details.history"), "section-title", "later-section"),
+                        rows,
+                        note,
+                        showAll);
         following = isOnScreen.subscribe((_, _) -> read(QUIET_AFTER_SELECTION));
     }
 

@@ -300,7 +300,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String message, long number) {
-        if (access.isUndoable(number)) {
+        if (access.isUndoable(number) && !page.availability().isDenied(Need.PUT)) {
             host.offer(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
             host.toast(message);

@@ -4,6 +4,7 @@ import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Deck;
@@ -21,6 +22,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -73,7 +75,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.scope().add(changesView::close);
         page.scope().add(tasksView::close);
-        page.scope().watch(commands.enabledProperty(AppCommand.WRITE), changesView::setWritable);
+        page.scope().watch(page.availability().denial(Need.PUT).map(Optional::isEmpty), changesView::setWritable);
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         EditorViewModel editor = page.cluster().editor();

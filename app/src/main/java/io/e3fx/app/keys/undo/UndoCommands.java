@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.undo;
 
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Key;
@@ -47,7 +48,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
     @Override
     public void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
         Activity activity = direction == Direction.UNDO ? Activity.UNDO : Activity.REDO;
-        if (!page.safeguard().mayWrite()) {
+        if (!page.safeguard().allows(Need.PUT)) {
             return;
         }
         if (entry.single().isPresent()) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.members.MemberStrip;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.connect.snapshot.SnapshotStrip;
@@ -34,6 +35,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -132,7 +134,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session()
                         .pastRevisions()
                         .map(revisions -> new RecentHistoryPane(
-                                revisions, context.background(), texts, () -> commands.run(AppCommand.HISTORY))),
+                                revisions,
+                                context.background(),
+                                texts,
+                                commands.bind(
+                                        AppCommand.HISTORY,
+                                        Nodes.button(
+                                                Icon.HISTORY,
+                                                texts.get("details.history.all"),
+                                                () -> commands.run(AppCommand.HISTORY),
+                                                Styles.SMALL)))),
                 cluster.session().access(),
                 copyItems(),
                 context.background().mailbox());

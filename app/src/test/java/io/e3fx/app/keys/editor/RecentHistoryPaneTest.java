@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import javafx.application.Platform;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
@@ -35,7 +36,7 @@ class RecentHistoryPaneTest {
                 past,
                 new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
                 Texts.load(),
-                () -> {});
+                new Button());
         tab.getChildren().add(pane);
         stage.setScene(new Scene(new StackPane(tab), 300, 400));
         stage.show();

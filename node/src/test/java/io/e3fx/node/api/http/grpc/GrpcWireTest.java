@@ -440,14 +440,15 @@ class GrpcWireTest {
 
     /** Opens streams that exchange a message and then stay idle. */
     private static List<ListeningClient<?, ?>> talk(GrpcClient client, int streams) throws Exception {
-        List<ListeningClient<?, ?>> open = new ArrayList<>();
+        List<ListeningClient<WatchRequest, WatchResponse>> open = new ArrayList<>();
         for (int i = 1; i <= streams; i++) {
-            var call = new ListeningClient<>(client, GrpcClient.TALK);
-            call.send(create(i));
-            assertThat(call.next().getWatchId()).isEqualTo(i);
-            open.add(call);
+            open.add(new ListeningClient<>(client, GrpcClient.TALK));
+            open.getLast().send(create(i));
         }
-        return open;
+        for (int i = 1; i <= streams; i++) {
+            assertThat(open.get(i - 1).next().getWatchId()).isEqualTo(i);
+        }
+        return List.copyOf(open);
     }
 
     private static void awaitClosed(EchoServer server, int streams) throws Exception {

@@ -1,6 +1,6 @@
 @echo off
-rem Runs e3fx from its sources: builds what is missing or older than the sources, then starts it.
-rem See the file e3fx beside this one; needs a JDK 25 or newer, and Maven to build.
+rem Runs e3fx from source, building it first if the build is missing or out of date.
+rem The Windows counterpart of the e3fx script. Requires JDK 25 or newer, and Maven to build.
 setlocal EnableExtensions DisableDelayedExpansion
 set "ROOT=%~dp0"
 if "%ROOT:~-1%"=="\" set "ROOT=%ROOT:~0,-1%"
@@ -50,7 +50,7 @@ exit /b %ERRORLEVEL%
 for %%P in ("%~1\..") do call :try "%%~fP"
 exit /b 0
 
-rem Takes the JDK in a folder if it is new enough and none was taken before.
+rem Selects the JDK in the given directory if it is new enough and none is selected yet.
 :try
 if defined JDK exit /b 0
 if "%~1"=="" exit /b 0
@@ -59,13 +59,13 @@ if not exist "%~1\release" exit /b 0
 for /f "tokens=2 delims==" %%V in ('findstr /b JAVA_VERSION= "%~1\release"') do for /f "tokens=1 delims=." %%M in ("%%~V") do if %%M GEQ %WANTED% set "JDK=%~1"
 exit /b 0
 
-rem Success when the newest build is younger than all sources.
+rem Succeeds if no source file is newer than the latest build.
 :fresh
 if not exist "%RUNS%\current" exit /b 1
 powershell -NoProfile -ExecutionPolicy Bypass -Command "$r=$env:ROOT; $t=(Get-Item \"$env:RUNS\current\").LastWriteTimeUtc; $roots=@(\"$r\pom.xml\",\"$r\.mvn\")+((@(Get-ChildItem $r -Directory) + (Get-Item \"$r\node\base\",\"$r\launcher\client\",\"$r\node\messages\",\"$r\node\snapshot\")) | ForEach-Object { \"$($_.FullName)\pom.xml\"; \"$($_.FullName)\src\" } | Where-Object { Test-Path $_ }); $n=Get-ChildItem $roots -Recurse -File | Where-Object { $_.FullName -notmatch '\\src\\test\\' -and $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
 exit /b %ERRORLEVEL%
 
-rem Each build is run from a folder of its own, so that a new one never touches jars that are in use.
+rem Each build runs from its own directory, so a rebuild never overwrites jars that are in use.
 :build
 where mvn >nul 2>nul
 if errorlevel 1 (
@@ -75,7 +75,7 @@ if errorlevel 1 (
 if not exist "%RUNS%" mkdir "%RUNS%"
 if exist "%RUNS%\current" (echo Building e3fx ^(sources changed^)... 1>&2) else (echo Building e3fx ^(first time, a few minutes^)... 1>&2)
 type nul > "%RUNS%\begun"
-rem Jars of other versions must not stay beside the new ones.
+rem Removes stale jars, which may have other versions.
 for %%D in (node\target\lib launcher\target\lib app\target\lib app\target\javafx packaging\target\e3fx) do if exist "%ROOT%\%%D" rmdir /s /q "%ROOT%\%%D"
 set "JAVA_HOME=%JDK%"
 call mvn -B -f "%ROOT%\pom.xml" -P "!format" -Dmaven.test.skip=true package 1>&2

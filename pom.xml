@@ -77,14 +77,14 @@
     <!-- Lint takes longer than all compilation together. .ci/check and .ci/run enable it. -->
     <lint.skip>true</lint.skip>
     <test.argLine/>
-    <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
+    <!-- Test JVMs exit before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
     <test.commonArgs>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs}</test.commonArgs>
     <!-- JVMs that run test classes in parallel. At most 3: see FreePorts. -->
     <test.forks>3</test.forks>
     <!-- An order that starts the slowest classes early. -->
     <it.runOrder>alphabetical</it.runOrder>
-    <!-- Tags of tests: which are run (all where empty), and which are not. -->
+    <!-- JUnit tags to include (empty means all) and to exclude. -->
     <test.groups/>
     <test.excludedGroups>clients,long</test.excludedGroups>
   </properties>
@@ -164,11 +164,11 @@
             <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
           </configuration>
         </plugin>
-        <!-- The last line that runs on Maven 3.8; 4 and later need 3.9. -->
+        <!-- The last release series that runs on Maven 3.8; 4 and later need 3.9. -->
         <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version></plugin>
-        <!-- The last line that runs on Maven 3.8. -->
+        <!-- The last release series that runs on Maven 3.8. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -183,7 +183,7 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-serial</arg>
               <arg>-Werror</arg>
-              <!-- javac ends before the optimizing JIT compiler pays off. -->
+              <!-- javac exits before the optimizing JIT compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
@@ -239,7 +239,7 @@
           <execution>
             <id>this-build-needs-a-JDK-25-or-newer-see-README</id>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <!-- Also where Maven runs on such a JDK: programs that the build starts (java, jlink) come from it, not from the PATH. -->
+            <!-- Selects a toolchain even if Maven runs on a matching JDK, so that java and jlink come from it, not from the PATH. -->
             <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
           </execution>
         </executions>
@@ -275,7 +275,7 @@
       <properties>
         <lint.skip>false</lint.skip>
         <test.excludedGroups>clients</test.excludedGroups>
-        <!-- All tests but those of the display must pass without one. -->
+        <!-- Only the display tests may depend on a display. -->
         <surefire.excludedEnvironmentVariables>DISPLAY</surefire.excludedEnvironmentVariables>
       </properties>
       <build>
@@ -294,7 +294,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Instead of the other tests: the slow ones with programs that people use with etcd. -->
+      <!-- Runs only the slow compatibility tests with third-party etcd clients. -->
       <id>clients</id>
       <properties>
         <test.groups>clients</test.groups>
@@ -311,7 +311,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Instead of the other tests: those that take long, of clusters that grow, shrink, are killed and found again. -->
+      <!-- Runs only the long tests, such as those that resize, kill and reattach to clusters. -->
       <id>long</id>
       <properties>
         <test.groups>long</test.groups>
@@ -319,7 +319,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Measurements instead of tests: docs/performance.md. -->
+      <!-- Runs benchmarks instead of tests; see docs/performance.md. -->
       <id>bench</id>
       <properties>
         <test.jvmArgs/>
@@ -338,14 +338,14 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <!-- One of them may be asked for, which most modules do not have. -->
+            <!-- Allows selecting a single benchmark, which the other modules do not contain. -->
             <configuration><includes><include>**/*Benchmark.java</include></includes><failIfNoSpecifiedTests>false</failIfNoSpecifiedTests></configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- Instead of the other tests: a hundred thousand made-up requests against a member. -->
+      <!-- Runs only the fuzz test, which sends generated requests to a member. -->
       <id>fuzz</id>
       <properties>
         <!-- Members run with the shipped JVM options. -->
@@ -371,7 +371,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Instead of the other tests: those that need a display (drag and drop); run it under xvfb-run -a. -->
+      <!-- Runs only the tests that need a display (drag and drop); use xvfb-run -a. -->
       <id>display</id>
       <properties><test.forks>1</test.forks></properties>
       <build>
@@ -390,7 +390,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Instead of the tests: pictures of every page into app/target/pictures; needs a display of 2880 x 1800, see docs/testing.md. -->
+      <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/testing.md. -->
       <id>pictures</id>
       <properties><test.forks>1</test.forks></properties>
       <build>

@@ -63,7 +63,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- JavaFX alone is on the module path. -->
+            <!-- Only JavaFX is on the module path. -->
             <id>javafx-modules</id>
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal></goals>
@@ -106,9 +106,9 @@
     </plugins>
   </build>
 
-  <!-- All are in the parent; display and pictures with the screen that there is, not the one in memory. -->
+  <!-- These extend the parent's profiles. The display and pictures profiles use a real display instead of the headless platform. -->
   <profiles>
-    <!-- Measured with the collector that the app has. -->
+    <!-- Benchmarks use the same garbage collector as the app. -->
     <profile><id>bench</id><properties><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50</test.argLine></properties></profile>
     <profile><id>display</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile><id>pictures</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- A client of the v3 API that others wrote. -->
+    <!-- A third-party v3 client. -->
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
     <!-- The test kit. The client already has a logging provider. -->
     <dependency>

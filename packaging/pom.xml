@@ -6,10 +6,10 @@
   <packaging>pom</packaging>
   <name>e3fx packaging</name>
 
-  <!-- What ./e3fx runs from and what the image is made of: one folder of jars for each class path. -->
+  <!-- The layout used by ./e3fx and by the image: one directory of jars per class path. -->
   <properties>
     <layout>${project.build.directory}/e3fx/lib</layout>
-    <!-- What the jars ask for, and what is only found as a service: curves of keys, numbers as each country writes them, archives. -->
+    <!-- The modules that the jars require, plus service providers: elliptic curves, locale data and the zip file system. -->
     <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
     <image.version>0.1.0</image.version>
     <image.training>--long</image.training>
@@ -66,10 +66,10 @@
 
   <profiles>
     <profile>
-      <!-- The application with a runtime of its own, and its packages. For the system that builds it. -->
+      <!-- Builds the application image with a bundled runtime, and its packages, for the host platform. -->
       <id>image</id>
       <dependencies>
-        <!-- With its libraries, so that the lists of what is inside have them. -->
+        <!-- Includes transitive dependencies, so that they appear in the SBOM and the licence list. -->
         <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId></dependency>
         <!-- Only for these lists: the app contains its descriptors. No jar is copied from this module's dependencies. -->
         <dependency>
@@ -90,7 +90,7 @@
                 <configuration>
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
-                    <!-- jlink and jpackage refuse to write over what is there. -->
+                    <!-- jlink and jpackage fail if their output directory exists. -->
                     <fileset><directory>${project.build.directory}/runtime</directory></fileset>
                     <fileset><directory>${project.build.directory}/image</directory></fileset>
                     <fileset><directory>${project.build.directory}/image-input</directory></fileset>
@@ -125,7 +125,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- Beside the platform's jars stand empty ones, which jlink cannot use. -->
+                <!-- Excludes the empty JavaFX jars without a platform classifier, which jlink cannot use. -->
                 <id>image-javafx</id>
                 <phase>package</phase>
                 <goals><goal>copy-resources</goal></goals>
@@ -142,7 +142,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- The window shows it. -->
+            <!-- Generates the licence list for the About dialog. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
             <executions>
@@ -184,7 +184,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- bin/java stays in: the launcher starts nodes with it. Not compressed: installers compress better. -->
+                <!-- Keeps bin/java, which the launcher uses to start nodes. Not compressed: installers compress better. -->
                 <id>runtime</id>
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>
@@ -213,7 +213,7 @@
                     <argument>--description</argument><argument>Desktop app and local clusters for etcd</argument>
                     <argument>--runtime-image</argument><argument>${project.build.directory}/runtime</argument>
                     <argument>--input</argument><argument>${project.build.directory}/image-input</argument>
-                    <!-- Beside the app, not on its class path: a node is a process of its own. -->
+                    <!-- Not on the app's class path, because a node runs as a separate process. -->
                     <argument>--app-content</argument><argument>${project.build.directory}/image-content/node</argument>
                     <argument>--app-content</argument><argument>${project.build.directory}/image-content/licences.txt</argument>
                     <argument>--main-jar</argument><argument>app-${project.version}.jar</argument>
@@ -229,7 +229,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- With the runtime that runs the nodes: another one passes the cache over. -->
+                <!-- Creates the AOT cache with the runtime that runs the nodes; a different runtime would ignore it. -->
                 <id>image-node-cache</id>
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>

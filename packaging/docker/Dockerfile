@@ -1,5 +1,5 @@
 # syntax=docker/dockerfile:1
-# Members of e3fx in a container: `etcd` runs one, `etcdctl` asks it. Built from the project's folder:
+# An e3fx member in a container: `etcd` runs the member, `etcdctl` is the client. Build from the project root:
 #   docker build -f packaging/docker/Dockerfile -t e3fx .
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
@@ -11,7 +11,7 @@ RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.
     && cp -a node/target/lib /opt/e3fx/lib/node \
     && cp -a launcher/target/lib /opt/e3fx/lib/launcher \
     && cp -a packaging/docker/bin /opt/e3fx/bin
-# Where the jars stay, with the runtime that runs them (docs/decisions.md).
+# Creates the AOT cache with the final jar paths and the runtime that will use it (docs/decisions.md).
 RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long \
     || echo "The image has no AOT cache, so its member starts more slowly." >&2
 

@@ -1,4 +1,4 @@
-# Three members. From the project's folder:
+# Three members. Run from the project root:
 #   docker compose -f packaging/docker/compose.yaml up --build
 #   curl -L http://localhost:2379/v2/members
 #   docker exec -t etcd1 etcdctl member list

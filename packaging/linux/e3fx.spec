@@ -6,7 +6,7 @@ License: Apache-2.0
 AutoReqProv: no
 Requires: libgtk-3.so.0()(64bit) libGL.so.1()(64bit) libXtst.so.6()(64bit) libXxf86vm.so.1()(64bit)
 
-# Files stay as they are, with their times: the cache of the JVM needs that.
+# Disable post-processing: the AOT cache requires unchanged files and modification times.
 %global __os_install_post %{nil}
 %global _build_id_links none
 # The default, level 9, is much slower and hardly smaller.

@@ -1,8 +1,8 @@
-"""Plays python-etcd (Debian: python3-etcd) against a cluster and prints what came of it.
+"""Runs python-etcd (Debian: python3-etcd) against a cluster and prints the results.
 
 Usage: python_etcd.py URL [URL ...]    one client URL for each member
 
-The output holds nothing that differs from cluster to cluster: indexes are counted from the first write ("i+3"), members
+The output contains nothing cluster-specific: indexes are relative to the first write ("i+3"), members
 and URLs are replaced by the members' names. So two clusters that behave alike print the same lines.
 """
 
@@ -36,7 +36,7 @@ class Player:
         return etcd.Client(host=parts.hostname, port=parts.port, **options)
 
     def relative(self, text):
-        """The text with each number that can be an index (also in the name of an in-order key) counted from the first write."""
+        """Makes every number that may be an index relative to the first write, including in-order key names."""
 
         def replace(hit):
             number = int(hit.group(0))
@@ -74,7 +74,7 @@ class Player:
         return " ".join(words)
 
     def show(self, label, step):
-        """One step, one line: the result, or the class of the error and what it carries."""
+        """Runs a step and prints one line: its result, or the error's class and payload."""
         try:
             outcome = step()
             if isinstance(outcome, etcd.EtcdResult):
@@ -84,7 +84,7 @@ class Player:
         print("%s: %s" % (label, outcome))
 
     def show_with_indexes(self, label, step):
-        """As show, with the indexes of the answer; not for watches, whose index is that of when they began."""
+        """Like show, plus the response's indexes. Not for watches, whose index depends on when they started."""
         self.show(label, lambda: self.with_indexes(step()))
 
     def with_indexes(self, result):
@@ -93,7 +93,7 @@ class Player:
 
 
 def in_background(step):
-    """Starts the step; the answer waits for it and gives its result."""
+    """Starts the step in a thread and returns a function that waits for its result."""
     results = Queue()
 
     def run():
@@ -313,7 +313,7 @@ def fail_over(player):
 
 
 def history(player):
-    """Last, because it pushes everything out of the history."""
+    """Must run last, because it evicts all earlier events from the history."""
     client = player.client
     start = client.write("/history", "0").modifiedIndex
     for number in range(HISTORY):

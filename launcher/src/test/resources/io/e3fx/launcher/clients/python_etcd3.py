@@ -1,8 +1,8 @@
-"""Plays python-etcd3 (Debian: python3-etcd3) against a cluster and prints what came of it.
+"""Runs python-etcd3 (Debian: python3-etcd3) against a cluster and prints the results.
 
 Usage: python_etcd3.py URL [URL ...]    one client URL for each member
 
-Revisions are counted from the first write ("r+3"), so two clusters that behave alike print the same lines.
+Revisions are relative to the first write ("r+3"), so two clusters that behave alike print the same lines.
 """
 
 import sys
@@ -19,7 +19,7 @@ def connect(url):
 
 
 class Player:
-    """The members' clients, and how revisions are printed."""
+    """Holds one client per member and formats revisions."""
 
     def __init__(self, urls):
         self.clients = [connect(url) for url in urls]
@@ -40,7 +40,7 @@ class Player:
 def refusal(action):
     try:
         return "done: %r" % (action(),)
-    except Exception as e:  # whatever the library makes of it is compared
+    except Exception as e:  # the exception that the library raises is part of the compared output
         return "%s: %s" % (type(e).__name__, e.details() if hasattr(e, "details") else e)
 
 

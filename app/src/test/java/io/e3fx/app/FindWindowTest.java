@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.Key;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -154,6 +159,87 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
+    void exportsOnlyTheKeysOfPartialScan() {
+        selectInPartialScan(3);
+        driver.choose(AppCommand.EXPORT);
+        driver.expect("three keys", () -> driver.showsPartly("3 keys. Read at revision"));
+    }
+
+    @Test
+    void exportsKeyThatHasKeysBelowIt() throws IOException {
+        put("/app/one/below", "kept");
+        driver.robot()
+                .interact(() ->
+                        driver.workspace().keys().reveal(Key.of("/app/one").own()));
+        driver.settle();
+        driver.choose(AppCommand.EXPORT);
+        Path file = home.resolve("one.json");
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#export-place")
+                        .queryTextInputControl()
+                        .setText(file.toString()));
+        confirm();
+        assertThat(Files.readString(file)).isEqualToIgnoringWhitespace("{\"one\":\"port=1\"}");
+    }
+
+    @Test
+    void restoresOnlyTheKeysOfPartialScan() {
+        putBeyondFirstPage();
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.advance(Duration.ofSeconds(1));
+        cluster.delete("/p/b");
+        cluster.delete("/p/b/below");
+        selectResults("/p/", 3);
+        driver.click("#revision-restore");
+        confirm();
+        assertThat(get("/p/b") + get("/p/b/below")).isEqualTo("own");
+    }
+
+    @Test
+    void setsTtlOfTheKeysOfPartialScan() {
+        putBeyondFirstPage();
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/p/b", "own", lease);
+        selectResults("/p/", 3);
+        driver.click("#search-time");
+        driver.type("600");
+        confirm();
+        assertThat(cluster.entry("/p/b").orElseThrow().lease())
+                .as("until the detach is confirmed")
+                .isEqualTo(lease);
+        confirm();
+        assertThat(cluster.entry("/p/b").orElseThrow().lease()).isNotIn(0L, lease);
+        assertThat(get("/p/b")).isEqualTo("own");
+        assertThat(cluster.entry("/p/b/below").orElseThrow().lease()).isZero();
+    }
+
+    @Test
+    void copiesOnlyTheKeysOfPartialScanToAnotherCluster() {
+        TestCluster other = cluster;
+        cluster = kit.cluster();
+        connect();
+        selectInPartialScan(3);
+        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        confirm();
+        assertThat(other.value("/p/b")).contains("own");
+        assertThat(other.value("/p/b/below")).isEmpty();
+    }
+
+    @Test
+    void offersValuesWhileNamesAreSearched() {
+        driver.advance(Duration.ofSeconds(5));
+        driver.choose(SearchTool.OPEN);
+        Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        type("port");
+        assertThat(status()).isEqualTo("Searching\u2026");
+        driver.click("#search-values");
+        response.release();
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(status()).isEqualTo("3 matches in 3 keys.");
+    }
+
+    @Test
     void directoryPaneDeletesOnlyItsDirectory() {
         put("/app/web", "kept");
         selectResults("web", 2);
@@ -182,15 +268,19 @@ class FindWindowTest extends KitWindow {
         driver.expect("the warning", () -> driver.showsToast("2 selected items could not be read"));
     }
 
-    /** The first page ends between the second result and the key below it. */
     private void selectInPartialScan(int count) {
+        putBeyondFirstPage();
+        selectResults("/p/", count);
+    }
+
+    /** The first page ends between the second result and the key below it. */
+    private void putBeyondFirstPage() {
         put("/p/a", "");
         put("/p/b", "own");
         put("/p/b/below", "kept");
         for (int i = 0; i < 500; i++) {
             put("/p/b-" + i, "");
         }
-        selectResults("/p/", count);
     }
 
     private void selectResults(String words, int count) {

@@ -88,6 +88,30 @@ class V3ConnectionTest {
     }
 
     @Test
+    void massDeleteRemovesItsDirectoryFirstAndIsNotLiveUntilDelivered() throws Exception {
+        for (int i = 0; i < 6_000; i++) {
+            cluster.put("/a/big/" + i, "");
+        }
+        cluster.put("/a/k", "v");
+        Session session = open(access().startingAt(Key.of("/a")));
+        assertThat(session.keys().findInTree(Key.of("/a"))).isPresent();
+        session.start();
+        next(WatchUpdate.Live.class);
+        kit.clock().settle();
+
+        cluster.deletePrefix("/a/big/");
+        kit.clock().settle();
+
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/a/big"));
+        assertThat(updates.remove()).isInstanceOf(WatchUpdate.CatchingUp.class);
+        assertThat(updates.stream()
+                        .takeWhile(WatchUpdate.Changed.class::isInstance)
+                        .count())
+                .isEqualTo(6_001);
+        assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(cluster.revision());
+    }
+
+    @Test
     void requestsThatRequireALoginAreNotRepeated() throws Exception {
         enableAuth();
         open(access()).start();

@@ -71,6 +71,11 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return new Key(bytes, separator, true);
     }
 
+    /** The inverse of {@link #own}. */
+    public Key plain() {
+        return of(bytes, separator);
+    }
+
     /** The directory that lists this key; the root is its own parent. */
     public Key parent() {
         return of(isOwn ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);

@@ -112,7 +112,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
 
     public void show(Key directory) {
         // Also for the same directory, which may have been deleted and restored.
-        model.ensureLoaded(directory);
+        model.loader().ensureLoaded(directory);
         if (shown.equals(Optional.of(directory))) {
             return;
         }
@@ -175,7 +175,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 .listed(directory)
                 .map(KeyTree.Directory::children)
                 .orElse(Children.none());
-        Optional<TreeRow> status = model.status(directory);
+        Optional<TreeRow> status = model.loader().status(directory);
         summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
         table.setMarks(model.marks());
         table.show(now);

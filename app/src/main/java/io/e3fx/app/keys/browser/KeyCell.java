@@ -1,11 +1,12 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.tree.ChangeMarks;
+import io.e3fx.app.keys.browser.KeyTreeView.Flag;
 import io.e3fx.app.keys.tree.DirectoryLoads;
-import io.e3fx.app.keys.tree.LineId;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeRow;
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
@@ -16,7 +17,10 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAction;
@@ -26,6 +30,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -34,52 +39,6 @@ import javafx.scene.layout.StackPane;
 
 /** One line of the key tree: disclosure arrow, icon, name, value preview, and a child count or TTL. */
 final class KeyCell extends HBox {
-
-    /** Receives a cell's input events and supplies its display state. */
-    interface Host {
-        /** The arrow of a directory was clicked. */
-        void toggle(Key directory);
-
-        /** Moves the keyboard cursor to the line. */
-        void stepTo(LineId id);
-
-        /** A mouse button was pressed on the line. */
-        void pressed(TreeLine line, MouseEvent press);
-
-        /** A mouse button was pressed and released on the line. */
-        void clicked(TreeLine line, MouseEvent click);
-
-        /** Cancels loading the directory. */
-        void cancel(Key directory);
-
-        /** Whether the line has just changed. */
-        boolean isFlashing(Key id);
-
-        boolean hasDraft(Key id);
-
-        boolean isBookmark(Key id);
-
-        /** Whether the user is notified of other clients' changes to the key. */
-        boolean isWatched(Key id);
-
-        /** Whether listings omit the key. */
-        boolean isHidden(Key id);
-
-        /** Whether the current drag would drop into this directory. */
-        boolean isDropTarget(Key id);
-
-        boolean isSelected(Key id);
-
-        /** Whether the keyboard cursor is on the line. */
-        boolean isCursor(LineId id);
-
-        /** Returns the entry with its value preview and TTL filled in, if known. */
-        TreeEntry complete(TreeEntry entry);
-
-        ChangeMarks marks();
-
-        Optional<KeyCount> count(TreeEntry entry);
-    }
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass CURSOR = PseudoClass.getPseudoClass("cursor");
@@ -90,7 +49,10 @@ final class KeyCell extends HBox {
 
     private final Texts texts;
     private final InstantSource clock;
-    private final Host host;
+    private final KeyTreeViewModel model;
+    private final Map<Flag, Set<Key>> flags;
+    private final Runnable focusTree;
+    private final Consumer<TreeLine> activate;
     private final Region indent = new Region();
     private final IconView fold = new IconView(Icon.CHEVRON_RIGHT);
     private final StackPane arrow = new StackPane(fold);
@@ -113,10 +75,19 @@ final class KeyCell extends HBox {
     private boolean isSelected;
     private boolean isCursor;
 
-    KeyCell(Texts texts, InstantSource clock, Host host) {
+    KeyCell(
+            KeyTreeViewModel model,
+            Texts texts,
+            InstantSource clock,
+            Map<Flag, Set<Key>> flags,
+            Runnable focusTree,
+            Consumer<TreeLine> activate) {
         this.texts = texts;
         this.clock = clock;
-        this.host = host;
+        this.model = model;
+        this.flags = flags;
+        this.focusTree = focusTree;
+        this.activate = activate;
         mark = new ChangeMark(texts);
         getStyleClass().add("key-cell");
         setAccessibleRole(AccessibleRole.TREE_ITEM);
@@ -198,21 +169,26 @@ final class KeyCell extends HBox {
         switch (action) {
             case EXPAND -> toggleFrom(TreeLine.State.CLOSED);
             case COLLAPSE -> toggleFrom(TreeLine.State.OPEN);
-            case REQUEST_FOCUS -> shown.ifPresent(line -> host.stepTo(line.id()));
+            case REQUEST_FOCUS -> {
+                focusTree.run();
+                select(SelectMode.ONLY);
+            }
             default -> super.executeAccessibleAction(action, parameters);
         }
     }
 
     void show(TreeLine now, int newIndex) {
         shown = Optional.of(now);
-        entry = now.row() instanceof TreeRow.Node node ? Optional.of(host.complete(node.entry())) : Optional.empty();
+        entry = now.row() instanceof TreeRow.Node node
+                ? Optional.of(model.previews().complete(node.entry()))
+                : Optional.empty();
         index = newIndex;
-        isSelected = now.isNode() && host.isSelected(now.key());
-        isCursor = host.isCursor(now.id());
+        isSelected = now.isNode() && model.selectionProperty().get().contains(now.key());
+        isCursor = model.selectionProperty().get().cursor().equals(Optional.of(now.id()));
         pseudoClassStateChanged(SELECTED, isSelected);
         pseudoClassStateChanged(CURSOR, isCursor);
-        pseudoClassStateChanged(CHANGED, now.isNode() && host.isFlashing(now.key()));
-        pseudoClassStateChanged(DROP_TARGET, now.isNode() && host.isDropTarget(now.key()));
+        pseudoClassStateChanged(CHANGED, has(Flag.CHANGED));
+        pseudoClassStateChanged(DROP_TARGET, has(Flag.DROP_TARGET));
         double width = INDENT * now.depth();
         indent.setMinWidth(width);
         indent.setPrefWidth(width);
@@ -223,9 +199,9 @@ final class KeyCell extends HBox {
         Nodes.show(cancel, status instanceof TreeRow.Loading);
         Nodes.style(name, "remark", !now.isNode());
         Nodes.style(badge, "ttl", hasTtl());
-        Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
-        Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
-        Nodes.show(bell, now.isNode() && host.isWatched(now.key()));
+        Nodes.show(draft, has(Flag.DRAFT));
+        Nodes.show(star, has(Flag.BOOKMARK));
+        Nodes.show(bell, has(Flag.WATCHED));
         if (now.row() instanceof TreeRow.Node node) {
             showNode(now, node, entry.orElseThrow());
         } else {
@@ -235,7 +211,7 @@ final class KeyCell extends HBox {
 
     private void showNode(TreeLine now, TreeRow.Node row, TreeEntry entry) {
         String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
-        Optional<KeyCount> count = host.count(entry);
+        Optional<KeyCount> count = model.counts().of(entry);
         String end = count.map(known -> CountTexts.number(known, texts)).orElse("");
         String time = "";
         if (entry.expiration().isPresent()) {
@@ -256,12 +232,12 @@ final class KeyCell extends HBox {
                         count.map(known -> texts.get("tree.line.count", CountTexts.keys(known, texts)))
                                 .orElse(""),
                         accessibleTtl(texts, entry, time),
-                        host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
+                        model.treeProperty().get().isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
                         texts.get("tree.line.level", now.depth() + 1),
-                        host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
-                        host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
-                        host.isWatched(entry.key()) ? texts.get("tree.line.watched") : "")
-                + mark.show(host.marks().of(entry.key(), entry.isDirectory()), entry.isDirectory()));
+                        has(Flag.DRAFT) ? texts.get("tree.line.draft") : "",
+                        has(Flag.BOOKMARK) ? texts.get("tree.line.bookmark") : "",
+                        has(Flag.WATCHED) ? texts.get("tree.line.watched") : "")
+                + mark.show(model.marks().of(entry.key(), entry.isDirectory()), entry.isDirectory()));
     }
 
     /** The part of a row's accessible text that says when it expires. */
@@ -317,7 +293,8 @@ final class KeyCell extends HBox {
 
     private Icon glyphOf(TreeLine now) {
         return switch (now.row()) {
-            case TreeRow.Node node when host.isHidden(node.entry().key()) -> Icon.HIDDEN;
+            case TreeRow.Node node
+            when model.treeProperty().get().isHidden(node.entry().key()) -> Icon.HIDDEN;
             case TreeRow.Node node
             when node.entry().isDirectory() ->
                 now.state() == TreeLine.State.OPEN ? Icon.DIRECTORY_OPEN : Icon.DIRECTORY;
@@ -334,18 +311,42 @@ final class KeyCell extends HBox {
         }
         TreeLine now = shown.get();
         if (now.state() != TreeLine.State.LEAF && isOn(press, arrow)) {
-            host.toggle(now.key());
+            activate.accept(now);
         } else {
-            host.pressed(now, press);
+            focusTree.run();
+            if (press.isShiftDown() || press.isShortcutDown()) {
+                select(press.isShiftDown() ? SelectMode.EXTEND : SelectMode.TOGGLE);
+            } else if (!isSelected) {
+                select(SelectMode.ONLY);
+            }
         }
         press.consume();
     }
 
     private void clicked(MouseEvent click) {
-        if (shown.isPresent() && !isOn(click, cancel) && !isOn(click, arrow)) {
-            host.clicked(shown.get(), click);
-            click.consume();
+        if (shown.isEmpty() || isOn(click, cancel) || isOn(click, arrow)) {
+            return;
         }
+        click.consume();
+        if (click.getButton() != MouseButton.PRIMARY || click.isShiftDown() || click.isShortcutDown()) {
+            return;
+        }
+        TreeLine line = shown.get();
+        if (click.isStillSincePress()) {
+            select(SelectMode.ONLY);
+        }
+        if (!line.isNode() || click.getClickCount() == 2) {
+            activate.accept(line);
+        }
+    }
+
+    private void select(SelectMode how) {
+        shown.ifPresent(line -> model.selection().selectLine(line.id(), how));
+    }
+
+    private boolean has(Flag flag) {
+        return entry.isPresent()
+                && flags.getOrDefault(flag, Set.of()).contains(entry.get().key());
     }
 
     private void showName(String text) {
@@ -360,7 +361,7 @@ final class KeyCell extends HBox {
     }
 
     private void toggleFrom(TreeLine.State state) {
-        shown.filter(line -> line.state() == state).ifPresent(line -> host.toggle(line.key()));
+        shown.filter(line -> line.state() == state).ifPresent(activate);
     }
 
     private static boolean isOn(MouseEvent event, Region part) {
@@ -369,6 +370,6 @@ final class KeyCell extends HBox {
     }
 
     private void cancel() {
-        shown.ifPresent(now -> host.cancel(now.row().path()));
+        shown.ifPresent(now -> model.loader().cancel(now.row().path()));
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.client.Key;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -13,22 +14,16 @@ import javafx.scene.input.KeyEvent;
 final class TreeKeyBindings {
 
     private final KeyTreeViewModel model;
-    private final IntSupplier page;
-    private final Consumer<Key> open;
+    private final IntSupplier visibleLines;
+    private final Consumer<TreeLine> activate;
 
     /** The cursor's last known index, used if its line disappears. */
     private int lastIndex;
 
-    /**
-     * Creates the handler for one tree.
-     *
-     * @param page supplies the number of visible lines
-     * @param open opens a key
-     */
-    TreeKeyBindings(KeyTreeViewModel model, IntSupplier page, Consumer<Key> open) {
+    TreeKeyBindings(KeyTreeViewModel model, IntSupplier visibleLines, Consumer<TreeLine> activate) {
         this.model = model;
-        this.page = page;
-        this.open = open;
+        this.visibleLines = visibleLines;
+        this.activate = activate;
     }
 
     /** Handles and consumes the key press if it is bound to an action. */
@@ -44,7 +39,7 @@ final class TreeKeyBindings {
     private boolean pressedWithShortcut(KeyEvent press) {
         return switch (press.getCode()) {
             case A -> {
-                model.selectSiblings();
+                model.selection().selectSiblings();
                 yield true;
             }
             case HOME -> go(0, press);
@@ -58,22 +53,25 @@ final class TreeKeyBindings {
         return switch (press.getCode()) {
             case UP -> go(index - 1, press);
             case DOWN -> go(index + 1, press);
-            case PAGE_UP -> go(index - page.getAsInt(), press);
-            case PAGE_DOWN -> go(index + page.getAsInt(), press);
+            case PAGE_UP -> go(index - visibleLines.getAsInt(), press);
+            case PAGE_DOWN -> go(index + visibleLines.getAsInt(), press);
             case HOME -> go(0, press);
             case END -> go(Integer.MAX_VALUE, press);
-            case LEFT -> left(line(index), press);
+            case LEFT, SUBTRACT -> left(line(index), press);
             case RIGHT, ADD -> right(index, press);
-            case SUBTRACT -> left(line(index), press);
-            case ENTER -> enter(line(index));
+
+            case ENTER -> {
+                activate.accept(line(index));
+                yield true;
+            }
             case SPACE -> {
-                model.selectLine(line(index).id(), KeyTreeViewModel.SelectMode.TOGGLE);
+                model.selection().selectLine(line(index).id(), SelectMode.TOGGLE);
                 yield true;
             }
             case ESCAPE ->
-                model.cancel(line(index).key())
-                        || (model.status(line(index).key().parent()).isPresent()
-                                && model.cancel(line(index).key().parent()));
+                model.loader().cancel(line(index).key())
+                        || (model.loader().status(line(index).key().parent()).isPresent()
+                                && model.loader().cancel(line(index).key().parent()));
             default -> false;
         };
     }
@@ -81,9 +79,7 @@ final class TreeKeyBindings {
     private boolean go(int index, KeyEvent press) {
         int there = Math.clamp(index, 0, model.linesProperty().get().size() - 1);
         lastIndex = there;
-        model.selectLine(
-                line(there).id(),
-                press.isShiftDown() ? KeyTreeViewModel.SelectMode.EXTEND : KeyTreeViewModel.SelectMode.ONLY);
+        model.selection().selectLine(line(there).id(), press.isShiftDown() ? SelectMode.EXTEND : SelectMode.ONLY);
         return true;
     }
 
@@ -105,19 +101,6 @@ final class TreeKeyBindings {
             }
             case OPEN -> go(index + 1, press);
         };
-    }
-
-    private boolean enter(TreeLine line) {
-        if (!line.isNode()) {
-            model.retry(line.row());
-        } else {
-            switch (line.state()) {
-                case LEAF -> open.accept(line.key());
-                case CLOSED -> model.open(line.key());
-                case OPEN -> model.close(line.key());
-            }
-        }
-        return true;
     }
 
     private int index() {

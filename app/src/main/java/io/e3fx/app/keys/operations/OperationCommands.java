@@ -43,9 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javafx.stage.FileChooser;
 
 /** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
@@ -115,17 +113,18 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks whether to delete the selected keys. */
     public void deleteSelected() {
         List<Key> paths = selected();
-        Set<Key> exact = paths.stream().filter(this::isExactKey).collect(Collectors.toSet());
+
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
                 .get()
                 .shown()
-                .filter(node -> paths.equals(List.of(node.key())))
-                .filter(node -> node instanceof KeyEntry || exact.isEmpty());
+                .filter(node -> paths.equals(List.of(node.key()))
+                        || (node instanceof KeyEntry
+                                && paths.equals(List.of(node.key().own()))));
         if (shown.isPresent()) {
             delete(List.of(shown.get()));
         } else {
-            deleteReads.run(() -> read(paths, exact), this::deleteReadable);
+            deleteReads.run(() -> read(paths), this::deleteReadable);
         }
     }
 
@@ -174,26 +173,17 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .show();
     }
 
-    private Reads read(List<Key> paths, Set<Key> exact) throws InterruptedException {
+    private Reads read(List<Key> paths) throws InterruptedException {
         List<KeyNode> nodes = new ArrayList<>();
         List<EtcdException> failures = new ArrayList<>();
         for (Key path : paths) {
             try {
-                (exact.contains(path) ? access.get(path) : access.findInTree(path)).ifPresent(nodes::add);
+                (path.isOwn() ? access.get(path.plain()) : access.findInTree(path)).ifPresent(nodes::add);
             } catch (EtcdException failure) {
                 failures.add(failure);
             }
         }
         return new Reads(nodes, failures);
-    }
-
-    /** Whether a selected path means one v3 key, even if there are keys below it. */
-    private boolean isExactKey(Key path) {
-        return access.revisions().isPresent() && cluster.keys().isFoundKey(path);
-    }
-
-    private Key source(Key path) {
-        return isExactKey(path) ? path.own() : path;
     }
 
     @Override
@@ -310,8 +300,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private void rename() {
         selected().stream()
                 .findFirst()
-                .ifPresent(path -> showTransferDialog(
-                        new TransferDialog.Request(Activity.MOVE, List.of(source(path)), path, false)));
+                .ifPresent(path ->
+                        showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
     }
 
     private void duplicate() {
@@ -319,7 +309,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .findFirst()
                 .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
                         Activity.COPY,
-                        List.of(source(path)),
+                        List.of(path),
                         Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
                         false)));
     }
@@ -329,9 +319,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!sources.isEmpty()) {
             Key place = sources.size() == 1
                     ? sources.getFirst()
-                    : sources.getFirst().parent();
-            showTransferDialog(new TransferDialog.Request(
-                    activity, sources.stream().map(this::source).toList(), place, false));
+                    : sources.getFirst().plain().parent();
+            showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
         }
     }
 
@@ -386,7 +375,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             host.warn(text("transfer.import.none"));
             return;
         }
-        Key first = sources.getFirst();
+        Key first = sources.getFirst().plain();
         KeyAccess source = other.access();
 
         showTransferDialog(

@@ -8,13 +8,15 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Key;
 import java.util.function.Predicate;
-import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** Says how far a search got, and offers the next step. Only a complete search reports that nothing matches. */
-final class SearchStatus extends FlowPane {
+final class SearchStatus extends VBox {
     private final Page page;
     private final SearchViewModel model;
     private final SearchForm form;
@@ -26,41 +28,50 @@ final class SearchStatus extends FlowPane {
         getStyleClass().add("search-status");
         Label status = Nodes.paragraph("", "find-count");
         status.setId("search-status");
-        status.prefWidthProperty()
-                .bind(widthProperty().map(width -> width.doubleValue() - snappedLeftInset() - snappedRightInset()));
-        getChildren().add(status);
+
         model.resultsProperty().subscribe(now -> {
             status.setText(text(now) + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
-            // A late click on Stop must not hit the link that replaces it.
-            setAlignment(now.state() instanceof State.Running ? Pos.TOP_RIGHT : Pos.TOP_LEFT);
+
             Nodes.style(
                     status,
                     "field-problem",
                     now.state() instanceof State.Failed || now.state() instanceof State.InvalidPattern);
         });
-        link("stop", now -> now.state() instanceof State.Running, model::stop);
-        link("start", now -> now.state() instanceof State.Waiting, () -> model.search(form.input(), Trigger.REQUEST));
-        link(
-                "again",
-                now -> now.isOutdated() || now.state() instanceof State.Stopped || now.state() instanceof State.Failed,
-                model::repeat);
-        link(
-                "more",
-                now -> now.state() instanceof State.Ended(End.FirstPage _),
-                () -> model.search(form.input(), Trigger.MORE));
-        link(
-                "names",
-                now -> now.isByPrefix() && now.state() instanceof State.Ended(End.Done _),
-                () -> model.search(form.input(), Trigger.ALL_NAMES));
-        link(
-                "values",
-                now -> now.state() instanceof State.Ended(End.Done _)
-                        && form.input().place() == Query.Place.NAMES
-                        && !form.input().words().isEmpty(),
-                form::searchValues);
+
+        FlowPane next = new FlowPane(
+                link(
+                        "start",
+                        now -> now.state() instanceof State.Waiting,
+                        () -> model.search(form.input(), Trigger.REQUEST)),
+                link(
+                        "again",
+                        now -> now.isOutdated()
+                                || now.state() instanceof State.Stopped
+                                || now.state() instanceof State.Failed,
+                        model::repeat),
+                link(
+                        "more",
+                        now -> now.state() instanceof State.Ended(End.FirstPage _),
+                        () -> model.search(form.input(), Trigger.MORE)),
+                link(
+                        "names",
+                        now -> now.isByPrefix() && now.state() instanceof State.Ended(End.Done _),
+                        () -> model.search(form.input(), Trigger.ALL_NAMES)));
+        // These two are clicked during a search, so its progress must not move or replace them.
+        HBox fixed = new HBox(
+                link("values", this::offersValues, form::searchValues),
+                Nodes.spacer(),
+                link("stop", now -> now.state() instanceof State.Running, model::stop));
+        getChildren().addAll(fixed, status, next);
     }
 
-    private void link(String name, Predicate<Results> isOffered, Runnable action) {
+    private boolean offersValues(Results now) {
+        return !(now.state() instanceof State.InvalidPattern)
+                && form.input().place() == Query.Place.NAMES
+                && !form.input().words().isEmpty();
+    }
+
+    private Node link(String name, Predicate<Results> isOffered, Runnable action) {
         Hyperlink link = new Hyperlink(page.text("search." + name));
         link.setId("search-" + name);
         link.setOnAction(_ -> {
@@ -70,7 +81,7 @@ final class SearchStatus extends FlowPane {
             action.run();
         });
 
-        getChildren().add(Nodes.shownWhen(link, model.resultsProperty().map(isOffered::test)));
+        return Nodes.shownWhen(link, model.resultsProperty().map(isOffered::test));
     }
 
     private String text(Results now) {

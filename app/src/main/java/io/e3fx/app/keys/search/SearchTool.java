@@ -238,7 +238,8 @@ public final class SearchTool {
                 .stateProperty()
                 .get()
                 .shown()
-                .filter(node -> node instanceof DirectoryNode && keys.isFoundKey(node.key()))
+                .filter(node ->
+                        node instanceof DirectoryNode && keys.selection().isFoundKey(node.key()))
                 .ifPresent(node -> page.context().background().mailbox().post(() -> model.noteDirectory(node.key())));
     }
 

@@ -17,7 +17,6 @@ import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +43,7 @@ final class SearchView extends BorderPane {
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
     private final Page page;
+    private final KeyTreeViewModel keys;
     private final SearchViewModel model;
     private final SearchForm form;
     private final CommandTable commands;
@@ -61,6 +61,7 @@ final class SearchView extends BorderPane {
             OperationCommands operations,
             Consumer<Hit> open) {
         this.page = page;
+        keys = page.cluster().keys();
         this.model = model;
         this.form = form;
         this.commands = commands;
@@ -74,11 +75,10 @@ final class SearchView extends BorderPane {
         selection.setSelectionMode(SelectionMode.MULTIPLE);
         selection.getSelectedIndices().subscribe(() -> update(this::publishSelection));
         selection.selectedItemProperty().subscribe((_, _) -> update(this::publishSelection));
-        page.scope()
-                .add(page.cluster().keys().selectionProperty().subscribe((_, _) -> update(selection::clearSelection)));
+        page.scope().add(keys.selectionProperty().subscribe((_, _) -> update(selection::clearSelection)));
         page.scope().onChange(() -> update(this::showHits), model.resultsProperty(), form.order());
         form.order().subscribe((_, _) -> refreshCells());
-        page.scope().add(page.cluster().keys().subscribe((_, _) -> refreshCells()));
+        page.scope().add(keys.subscribe((_, _) -> refreshCells()));
         ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> isTimed());
         FlowPane actions = new FlowPane(
                 Nodes.shownWhen(
@@ -86,17 +86,19 @@ final class SearchView extends BorderPane {
                                 "extend",
                                 AppCommand.TTL,
                                 () -> operations.changeTtl(
-                                        selectedKeys(), new TtlRun.Change.Extend(TTL_EXTENSION), TtlRun.Notice.QUIET)),
+                                        keys.selectedKeys(),
+                                        new TtlRun.Change.Extend(TTL_EXTENSION),
+                                        TtlRun.Notice.QUIET)),
                         hasTtls),
                 Nodes.shownWhen(
                         action(
                                 "keep",
                                 AppCommand.TTL,
                                 () -> operations.changeTtl(
-                                        selectedKeys(), new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY)),
+                                        keys.selectedKeys(), new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY)),
                         hasTtls),
                 action("copy", AppCommand.COPY_PATH, this::copy),
-                action("time", AppCommand.TTL, () -> operations.askTtl(selectedKeys())),
+                action("time", AppCommand.TTL, () -> operations.askTtl(keys.selectedKeys())),
                 action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
         actions.getStyleClass().add("search-actions");
         setTop(new SearchStatus(page, model, form));
@@ -138,9 +140,9 @@ final class SearchView extends BorderPane {
         if (hits.equals(list.getItems())) {
             return;
         }
-        Set<Key> before = new HashSet<>(selectedKeys());
+        Set<Key> before = selectedRows();
         Set<Key> ids = selection.getSelectedItems().stream().map(Hit::id).collect(Collectors.toSet());
-        Optional<Key> shown = page.cluster().keys().selectedProperty().get();
+        Optional<Key> shown = keys.selectedProperty().get();
         selection.clearSelection();
         list.getItems().setAll(hits);
         int[] kept = IntStream.range(0, hits.size())
@@ -152,27 +154,28 @@ final class SearchView extends BorderPane {
                     .filter(index -> shown.equals(Optional.of(hits.get(index).key())))
                     .forEach(selection::select);
         }
-        if (!before.equals(new HashSet<>(selectedKeys())) || before.isEmpty()) {
+        if (!before.equals(selectedRows()) || before.isEmpty()) {
             publishSelection();
         }
     }
 
     private void publishSelection() {
-        KeyTreeViewModel keys = page.cluster().keys();
+
         List<Hit> hits = List.copyOf(selection.getSelectedItems());
         Hit lead = selection.getSelectedItem();
         if (!hits.isEmpty()) {
-            keys.selectFound(
-                    hits.stream().map(Hit::entry).toList(),
-                    (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
+            keys.selection()
+                    .selectFound(
+                            hits.stream().map(Hit::entry).toList(),
+                            (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
         } else if (keys.selectionProperty().get().keys().size() > 1) {
             // Commands must not act on a selection that is no longer visible.
             keys.select(keys.selectedProperty().get());
         }
     }
 
-    private List<Key> selectedKeys() {
-        return selection.getSelectedItems().stream().map(Hit::key).toList();
+    private Set<Key> selectedRows() {
+        return selection.getSelectedItems().stream().map(Hit::key).collect(Collectors.toSet());
     }
 
     private HitCell cell() {

@@ -1,40 +1,80 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.keys.tree.KeyTreeViewModel.SelectMode;
 import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The tree's selection, and the one selected path that is shown beside the tree. Confined to the FX thread. */
-final class TreeSelection {
+/** The selected rows of the tree or the search results, and what they mean to a command. Confined to the FX thread. */
+public final class TreeSelection {
+    /** How selecting a line affects the existing selection. */
+    public enum SelectMode {
+        /** Selects only this line. */
+        ONLY,
+        /** Adds the line to the selection, or removes it. */
+        TOGGLE,
+        /** Selects the range from the anchor to this line. */
+        EXTEND
+    }
+
+    private final Key top;
+    private final boolean isFlat;
+    private final Supplier<KeyTree> tree;
+    private final Supplier<TreeLines> lines;
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
     private final ReadOnlyObjectWrapper<Optional<Key>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
+    /** The selected search results; empty if the selection was made in the tree. */
     private Map<Key, TreeEntry> found = Map.of();
 
-    /** The selected search results; empty if the selection was made in the tree. */
-    Map<Key, TreeEntry> found() {
-        return found;
+    TreeSelection(Key top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
+        this.top = top;
+        this.isFlat = isFlat;
+        this.tree = tree;
+        this.lines = lines;
     }
 
-    void selectFound(List<TreeEntry> entries, Key shown) {
+    /**
+     * The selected paths that still exist, sorted. A path includes the keys below it, unless it is an {@linkplain Key#own
+     * own key}. Every v3 key that a search found is one, because the search may not have reached the keys below it.
+     */
+    List<Key> targets() {
+        if (found.isEmpty()) {
+            return tree.get().present(selection.get().keys());
+        }
+        return found.keySet().stream()
+                .map(path -> isFlat && isFoundKey(path) ? path.own() : path)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether this is a selected search result that was read as a key. A bookmark has not been read. */
+    public boolean isFoundKey(Key path) {
+        return found(path)
+                .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
+                .isPresent();
+    }
+
+    Optional<TreeEntry> found(Key path) {
+        return Optional.ofNullable(found.get(path));
+    }
+
+    /** Selects search results without loading their directories, and shows one of them beside the tree. */
+    public void selectFound(List<TreeEntry> entries, Key shown) {
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
         selected.set(Optional.of(shown));
         selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0, false));
     }
 
-    /** The most recently selected path. */
     ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
 
-    /** The whole selection and the keyboard cursor. */
     ReadOnlyObjectProperty<Selection> selectionProperty() {
         return selection.getReadOnlyProperty();
     }
@@ -47,11 +87,11 @@ final class TreeSelection {
     }
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
-    void selectLine(LineId id, SelectMode how, TreeLines lines) {
+    public void selectLine(LineId id, SelectMode how) {
         found = Map.of();
         Selection before = selection.get();
         Selection next = switch (how) {
-            case EXTEND -> before.extendedTo(id, lines);
+            case EXTEND -> before.extendedTo(id, lines.get());
             case ONLY -> id.isPlaceholder() ? before.withCursor(id) : Selection.only(id.key());
             case TOGGLE -> id.isPlaceholder() ? before.withCursor(id) : before.toggled(id.key());
         };
@@ -61,19 +101,14 @@ final class TreeSelection {
         selection.set(next);
     }
 
-    /**
-     * Selects all entries of the directory that contains the cursor.
-     *
-     * @param top the top directory, which has no siblings
-     * @param shown returns a directory's visible children
-     */
-    void selectSiblings(Key top, Function<Key, Optional<KeyTree.Directory>> shown) {
+    /** Selects all entries of the directory that contains the cursor. */
+    public void selectSiblings() {
         selection
                 .get()
                 .cursor()
                 .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top))
                 .map(cursor -> cursor.key().parent())
-                .flatMap(shown)
+                .flatMap(tree.get()::listed)
                 .ifPresent(children -> selection.set(selection.get().allOf(children)));
     }
 

@@ -44,7 +44,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private volatile boolean isLeaderless;
     private volatile boolean isSuspended;
     private volatile boolean closed;
-    private long nextIndex;
+    private volatile long nextIndex;
     private boolean wasOpen;
 
     /**
@@ -60,6 +60,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private @Nullable WatchStream caughtUp;
 
     private boolean isBehind;
+    private boolean isOverdue;
     private long dueRevision;
 
     public WatchLoop(
@@ -157,20 +158,25 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     synchronized void polled(long revision) {
         WatchStream stream = caughtUp;
         OptionalLong received = stream == null ? OptionalLong.empty() : stream.receivedRevision();
-        if (stream != null && received.isPresent() && isBehind != (received.getAsLong() < dueRevision)) {
+        isOverdue = received.isPresent() && received.getAsLong() < dueRevision;
+        dueRevision = revision;
+        reportLag();
+    }
+
+    private synchronized void reportLag() {
+        WatchStream stream = caughtUp;
+        if (stream != null && isBehind != (isOverdue || stream.hasBacklog())) {
             isBehind = !isBehind;
             Endpoint endpoint = stream.start().endpoint();
             sink.accept(
-                    isBehind
-                            ? new WatchUpdate.CatchingUp(endpoint)
-                            : new WatchUpdate.Live(endpoint, received.getAsLong()));
+                    isBehind ? new WatchUpdate.CatchingUp(endpoint) : new WatchUpdate.Live(endpoint, nextIndex - 1));
         }
-        dueRevision = revision;
     }
 
     private synchronized void setCaughtUp(@Nullable WatchStream stream) {
         caughtUp = stream;
         isBehind = false;
+        isOverdue = false;
         dueRevision = 0;
     }
 
@@ -231,8 +237,9 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                 sink.accept(new WatchUpdate.CatchingUp(endpoint));
             }
             if (stream.catchUp(newestIndex, this::publish)) {
-                nextIndex = Math.max(nextIndex, Math.max(startedAt, newestIndex) + 1);
-                sink.accept(new WatchUpdate.Live(endpoint, nextIndex - 1));
+                long reached = Math.max(nextIndex - 1, Math.max(startedAt, newestIndex));
+                nextIndex = reached + 1;
+                sink.accept(new WatchUpdate.Live(endpoint, reached));
                 setCaughtUp(stream);
                 try {
                     deliver(stream);
@@ -248,6 +255,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private void deliver(WatchStream stream) throws EtcdException, InterruptedException {
         for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
             publish(event.get());
+            reportLag();
         }
     }
 

@@ -18,7 +18,7 @@ public sealed interface WatchUpdate {
     /** One change of the keyspace. */
     record Changed(Event event) implements WatchUpdate {}
 
-    /** The watch has reopened and is delivering missed events. {@link Live} follows when it has caught up. */
+    /** The watch has reopened or has fallen behind. {@link Live} follows when it has caught up. */
     record CatchingUp(Endpoint endpoint) implements WatchUpdate {}
 
     /** All changes up to this index were delivered, and later ones arrive as they happen. */

@@ -115,7 +115,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(members.clusterProperty()
                 .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
                 .subscribe((_, _) -> keys.leaderChanged()));
-        subscriptions.add(keys.freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
+        subscriptions.add(keys.loader().freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
     }
 
     @Override
@@ -287,7 +287,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                         _ -> {});
             }
         }
-        status.set(watch.with(keys.freshnessProperty().get()));
+        status.set(watch.with(keys.loader().freshnessProperty().get()));
     }
 
     /** Applies one of the app's own changes that a watch on the root does not report. */

@@ -215,7 +215,7 @@ final class TreeMenu {
 
     private void refresh() {
         Key path = model.selectedProperty().get().orElse(Key.ROOT);
-        model.reload(model.isDirectory(path) ? path : path.parent());
+        model.loader().reload(model.isDirectory(path) ? path : path.parent());
     }
 
     private Optional<Key> selectedDirectory() {

@@ -155,13 +155,13 @@ final class TreePane extends BorderPane implements AutoCloseable {
 
     /** Marks the keys that have unsaved edits. */
     void showDrafts(ObservableValue<Set<Key>> keys) {
-        tree.setDrafts(keys);
+        tree.bind(KeyTreeView.Flag.DRAFT, keys);
     }
 
     /** Marks the bookmarked and the watched keys and directories. */
     void showMarks(ObservableValue<List<Key>> bookmarks, ObservableValue<List<Key>> watched) {
-        tree.setBookmarks(bookmarks);
-        tree.setWatched(watched);
+        tree.bind(KeyTreeView.Flag.BOOKMARK, bookmarks);
+        tree.bind(KeyTreeView.Flag.WATCHED, watched);
     }
 
     /** Focuses the results, the tree, or the New Key button if the tree is empty. */

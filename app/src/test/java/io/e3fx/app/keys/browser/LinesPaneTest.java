@@ -103,7 +103,7 @@ class LinesPaneTest {
         List<String> before = shown();
         keys.put("/a", "1");
         keys.put("/b", "1");
-        robot.interact(() -> model.reload(Key.ROOT));
+        robot.interact(() -> model.loader().reload(Key.ROOT));
         FxExtension.flush();
         assertThat(lines.lines().get(1).key()).isEqualTo(Key.of("/a"));
         assertThat(shown()).isEqualTo(before);
@@ -145,7 +145,7 @@ class LinesPaneTest {
     @Test
     void exposesTreeToScreenReaders(FxRobot robot) {
         keys.put("/d/x", "1");
-        robot.interact(() -> model.reload(Key.ROOT));
+        robot.interact(() -> model.loader().reload(Key.ROOT));
         robot.push(KeyCode.HOME).push(KeyCode.DOWN);
         assertThat(lines.getAccessibleRole()).isEqualTo(AccessibleRole.TREE_VIEW);
         assertThat(lines.queryAccessibleAttribute(AccessibleAttribute.ROW_COUNT))

@@ -56,7 +56,7 @@ class KeyTreeBenchmark {
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(keys, new Background(executor, mailbox), Object::toString);
+            new KeyTreeViewModel(Key.ROOT, true, keys, new Background(executor, mailbox), Object::toString);
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -32,7 +33,11 @@ class KeyTreeViewModelTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Object::toString);
+            Key.ROOT,
+            true,
+            keys,
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            Object::toString);
 
     @Test
     void readsDirectoryOnlyWhenFirstOpened() {
@@ -117,7 +122,7 @@ class KeyTreeViewModelTest {
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
         List<Freshness> states = new ArrayList<>();
-        model.freshnessProperty().subscribe((_, now) -> states.add(now));
+        model.loader().freshnessProperty().subscribe((_, now) -> states.add(now));
 
         keys.traffic().refuseNext(SentRequest::isRead);
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
@@ -136,9 +141,9 @@ class KeyTreeViewModelTest {
         slow.open(Key.ROOT);
         responses.remove().run();
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
-        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
+        assertThat(slow.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
         responses.remove().run();
-        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
+        assertThat(slow.loader().freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
     }
 
     @Test
@@ -188,14 +193,14 @@ class KeyTreeViewModelTest {
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
         slow.open(Key.ROOT);
-        assertThat(slow.cancel(Key.ROOT)).isTrue();
+        assertThat(slow.loader().cancel(Key.ROOT)).isTrue();
         responses.remove().run();
         assertThat(slow.linesProperty().get().get(1).row())
                 .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.CANCELLED));
-        slow.retry(slow.linesProperty().get().get(1).row());
+        slow.loader().retry(slow.linesProperty().get().get(1).row());
         responses.remove().run();
         assertThat(lines(slow)).containsExactly("/", "/a");
-        assertThat(slow.cancel(Key.ROOT)).isFalse();
+        assertThat(slow.loader().cancel(Key.ROOT)).isFalse();
     }
 
     @Test
@@ -226,7 +231,7 @@ class KeyTreeViewModelTest {
         assertThat(reads).isEmpty();
 
         keys.delete("/_gone");
-        plain.reload(Key.ROOT);
+        plain.loader().reload(Key.ROOT);
         reads.removeFirst().run();
         assertThat(lines(plain)).containsExactly("/", "/a");
     }
@@ -291,15 +296,15 @@ class KeyTreeViewModelTest {
         keys.put("/b", "1");
         keys.put("/c", "1");
         model.open(Key.ROOT);
-        model.selectLine(KeyNodes.line("/a"), KeyTreeViewModel.SelectMode.ONLY);
-        model.selectLine(KeyNodes.line("/c"), KeyTreeViewModel.SelectMode.EXTEND);
+        model.selection().selectLine(KeyNodes.line("/a"), SelectMode.ONLY);
+        model.selection().selectLine(KeyNodes.line("/c"), SelectMode.EXTEND);
         assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/b"), Key.of("/c"));
         assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
-        model.selectLine(KeyNodes.line("/b"), KeyTreeViewModel.SelectMode.TOGGLE);
+        model.selection().selectLine(KeyNodes.line("/b"), SelectMode.TOGGLE);
         assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
         model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
         assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
-        model.selectSiblings();
+        model.selection().selectSiblings();
         assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
     }
 
@@ -308,18 +313,18 @@ class KeyTreeViewModelTest {
         keys.putMany(Selection.MAX_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
-        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.ONLY);
-        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS - 1)), KeyTreeViewModel.SelectMode.EXTEND);
+        model.selection().selectLine(KeyNodes.line("/d/k00000"), SelectMode.ONLY);
+        model.selection().selectLine(KeyNodes.line(last(Selection.MAX_KEYS - 1)), SelectMode.EXTEND);
         assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
         assertThat(model.selectionProperty().get().omittedCount()).isZero();
-        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.EXTEND);
+        model.selection().selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), SelectMode.EXTEND);
         assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
         assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
-        model.selectSiblings();
+        model.selection().selectSiblings();
         assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
-        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.TOGGLE);
+        model.selection().selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), SelectMode.TOGGLE);
         assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
-        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.TOGGLE);
+        model.selection().selectLine(KeyNodes.line("/d/k00000"), SelectMode.TOGGLE);
         assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS - 1);
         assertThat(model.selectionProperty().get().omittedCount()).isZero();
     }
@@ -341,6 +346,10 @@ class KeyTreeViewModelTest {
     /** Returns a model that reads immediately, but queues the responses for the test to deliver. */
     private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
-                keys, new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)), Object::toString);
+                Key.ROOT,
+                true,
+                keys,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)),
+                Object::toString);
     }
 }

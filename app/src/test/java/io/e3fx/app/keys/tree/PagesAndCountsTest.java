@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -62,15 +63,15 @@ class PagesAndCountsTest {
         model.select(Optional.of(BIG.child("k299")));
         assertThat(model.selectedKeys()).containsExactly(BIG.child("k299"));
         model.select(Optional.of(BIG.child("k000")));
-        model.selectLine(new LineId(BIG, true), KeyTreeViewModel.SelectMode.EXTEND);
+        model.selection().selectLine(new LineId(BIG, true), SelectMode.EXTEND);
         assertThat(model.selectionProperty().get().isPartial()).isTrue();
         model.select(Optional.of(BIG.child("k000")));
-        model.selectSiblings();
+        model.selection().selectSiblings();
         assertThat(model.selectionProperty().get().isPartial()).isTrue();
 
         rest.release();
         settle();
-        model.selectSiblings();
+        model.selection().selectSiblings();
         assertThat(model.selectedKeys()).hasSize(300);
         assertThat(model.selectionProperty().get().isPartial()).isFalse();
     }
@@ -101,7 +102,7 @@ class PagesAndCountsTest {
         keys.delete("/big/k000");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         settle();
-        assertThat(model.freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
+        assertThat(model.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
         keys.traffic().dropNextResponse(PagesAndCountsTest::isLaterPage);
         rest.release();
         pass(5);
@@ -109,19 +110,19 @@ class PagesAndCountsTest {
         settle();
 
         assertThat(rows().size()).isEqualTo(299);
-        assertThat(model.status(BIG)).isEmpty();
+        assertThat(model.loader().status(BIG)).isEmpty();
     }
 
     @Test
     void cancelledLoadKeepsItsRowsAndStaysIncomplete() {
         Hold rest = openFirstPage();
 
-        model.cancel(BIG);
+        model.loader().cancel(BIG);
         rest.release();
         settle();
         assertThat(rows().size()).isEqualTo(99);
 
-        model.retry(model.status(BIG).orElseThrow());
+        model.loader().retry(model.loader().status(BIG).orElseThrow());
         settle();
         assertThat(rows().size()).isEqualTo(300);
     }

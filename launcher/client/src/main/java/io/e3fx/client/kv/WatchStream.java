@@ -51,6 +51,11 @@ public interface WatchStream extends AutoCloseable {
         return OptionalLong.empty();
     }
 
+    /** Whether so many received events await {@link #next()} that the reader is behind. May be called by any thread. */
+    default boolean hasBacklog() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -59,6 +59,9 @@ final class ChangeStream implements WatchStream {
      */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
+    /** A reader needs a noticeable time for this many events. */
+    private static final int BACKLOG_EVENTS = 5_000;
+
     private final V3Calls calls;
     private final boolean hasAllKeys;
     private final Set<Key> directories;
@@ -73,6 +76,7 @@ final class ChangeStream implements WatchStream {
     private long nextCheckNanos;
     private long heldBytes;
     private volatile long revision;
+    private volatile boolean hasBacklog;
     private boolean isPart;
 
     /** The number of revisions in the fragments of the current response. */
@@ -119,6 +123,7 @@ final class ChangeStream implements WatchStream {
             }
             ready.forEach(sink);
             ready.clear();
+            hasBacklog = false;
         }
         return true;
     }
@@ -149,6 +154,9 @@ final class ChangeStream implements WatchStream {
                 return Optional.empty();
             }
         }
+        if (ready.size() == 1) {
+            hasBacklog = false;
+        }
         return Optional.of(ready.remove());
     }
 
@@ -166,8 +174,9 @@ final class ChangeStream implements WatchStream {
                     return false;
                 }
                 take(response.get());
+                hasBacklog = ready.size() >= BACKLOG_EVENTS;
                 if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
-                    ready.addAll(emptied.remove(revision));
+                    reportEmptied();
                     nextCheckNanos = calls.scheduler().nanoTime() + CHECK_INTERVAL.toNanos();
                 }
                 isComplete = !isPart && !emptied.hasCandidates();
@@ -178,6 +187,15 @@ final class ChangeStream implements WatchStream {
                 discardHeld();
             }
         }
+    }
+
+    /** After a mass delete, the directories are also reported ahead of their keys, so that a view can drop them at once. */
+    private void reportEmptied() throws EtcdException, InterruptedException {
+        List<Event> events = emptied.remove(revision);
+        if (hasBacklog && ready.getFirst().revision() == revision) {
+            events.stream().filter(Event::isDelete).forEach(ready::addFirst);
+        }
+        ready.addAll(events);
     }
 
     /**
@@ -325,6 +343,11 @@ final class ChangeStream implements WatchStream {
     @Override
     public OptionalLong receivedRevision() {
         return hasAllKeys ? OptionalLong.of(Math.max(revision, start.etcdIndex().orElse(0))) : OptionalLong.empty();
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return hasBacklog;
     }
 
     @Override

@@ -159,7 +159,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     }
 
     private Key commonDirectory() {
-        Key directory = selection.getFirst().parent();
+        Key directory = selection.getFirst().plain().parent();
         for (Key key : selection) {
             while (!key.isAtOrBelow(directory)) {
                 directory = directory.parent();

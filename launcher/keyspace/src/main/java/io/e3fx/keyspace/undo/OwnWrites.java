@@ -34,7 +34,7 @@ public final class OwnWrites {
 
     /** Records the response to a write. */
     void note(Event event, TaskLabel.Activity activity) {
-        note(event.node().modRevision(), new Written(event.node().key(), activity));
+        note(event.node().modRevision(), new Written(event.node().key().plain(), activity));
     }
 
     /** Records that this app made all changes at the given v3 revision. */

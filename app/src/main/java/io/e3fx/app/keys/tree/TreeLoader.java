@@ -1,0 +1,257 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyAccess.Lookup;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Reads directories into the {@link KeyTree}, and knows which are incomplete or outdated. Confined to the FX thread. */
+public final class TreeLoader {
+    private final Key top;
+    private final ObjectProperty<KeyTree> tree;
+    private final Function<EtcdException, String> failureMessages;
+    private final Consumer<Key> onListed;
+    private final Consumer<Set<Key>> onChanged;
+    private final DirectoryLoads loads;
+    private final Rereads rereads;
+    /** The last row of each directory whose load failed or was cancelled. */
+    private final Map<Key, TreeRow> placeholders = new HashMap<>();
+    /** The directories that have not been reloaded since the last gap in the watch. */
+    private final Set<Key> outdated = new HashSet<>();
+
+    private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
+
+    TreeLoader(
+            Key top,
+            ObjectProperty<KeyTree> tree,
+            Supplier<KeyAccess> source,
+            Background background,
+            Function<EtcdException, String> failureMessages,
+            Consumer<Key> onListed,
+            Consumer<Set<Key>> onChanged) {
+        this.top = top;
+        this.tree = tree;
+        this.failureMessages = failureMessages;
+        this.onListed = onListed;
+        this.onChanged = onChanged;
+        loads = new DirectoryLoads(source, background, this::progressed, this::loaded, this::notLoaded);
+        rereads = new Rereads(
+                source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
+    }
+
+    Rereads rereads() {
+        return rereads;
+    }
+
+    /** Whether rows are awaited, or the top directory could not be read. */
+    boolean lacksFirstRows() {
+        return loads.awaitsFirstRows() || (tree.get().listed(top).isEmpty() && placeholders.containsKey(top));
+    }
+
+    /** Whether the loaded tree may lack changes that the watch did not deliver. */
+    public ReadOnlyObjectProperty<Freshness> freshnessProperty() {
+        return freshness.getReadOnlyProperty();
+    }
+
+    /** Retries the failed or cancelled load that a placeholder row reports. */
+    public void retry(TreeRow placeholder) {
+        switch (placeholder) {
+            case TreeRow.Unreadable unreadable -> reload(unreadable.path());
+            case TreeRow.Nothing nothing when nothing.reason() == TreeRow.Reason.CANCELLED -> reload(nothing.path());
+            case TreeRow.Nothing _, TreeRow.Loading _, TreeRow.Node _ -> {}
+        }
+    }
+
+    /** Loads a directory if necessary, without expanding it. */
+    public void ensureLoaded(Key directory) {
+        boolean isKnown = tree.get().directory(directory).isPresent()
+                || loads.progress(directory).isPresent();
+        if (!isKnown) {
+            reload(directory);
+        }
+    }
+
+    /** Cancels loading a directory; returns false if it was not loading. */
+    public boolean cancel(Key directory) {
+        if (!loads.cancel(directory)) {
+            return false;
+        }
+        if (tree.get().directory(directory).isEmpty()) {
+            placeholders.put(directory, new TreeRow.Nothing(directory, TreeRow.Reason.CANCELLED));
+        }
+        changed(directory);
+        return true;
+    }
+
+    public void reload(Key directory) {
+        placeholders.remove(directory);
+        loads.enqueueFirst(directory);
+        changed(directory);
+    }
+
+    /** Loads a directory if necessary, but does not repeat a load that failed or was cancelled. */
+    void loadUnlessStopped(Key directory) {
+        if (!placeholders.containsKey(directory)) {
+            ensureLoaded(directory);
+        }
+    }
+
+    void reloadAll() {
+        Set<Key> directories = new HashSet<>(placeholders.keySet());
+        directories.addAll(tree.get().loadedDirectories());
+        directories.add(top);
+        placeholders.clear();
+        loads.enqueueLast(directories);
+        onChanged.accept(directories);
+    }
+
+    /** Reads in flight are repeated: at once if the source has changed, otherwise when they finish. */
+    void markOutdated(boolean isNewSource) {
+        if (isNewSource) {
+            loads.restart();
+        } else {
+            loads.markStale();
+        }
+        tree.set(tree.get().afterGap());
+        outdated.addAll(tree.get().loadedDirectories());
+    }
+
+    void reloadOutdated() {
+        loads.enqueueLast(Set.copyOf(outdated));
+        updateFreshness();
+    }
+
+    void clear() {
+        loads.cancelAll();
+        placeholders.clear();
+        tree.set(KeyTree.empty(false));
+    }
+
+    /** Applies events to the tree, and retains them for the listings in flight. */
+    KeyTree.Step apply(List<Event> events) {
+        KeyTree.Step step = tree.get().apply(events);
+        step.evicted().forEach(loads::retain);
+        tree.set(step.tree());
+        return step;
+    }
+
+    /** Why the directory's rows are incomplete; absent if it is fully loaded. */
+    public Optional<TreeRow> status(Key directory) {
+        return Optional.ofNullable(placeholders.get(directory))
+                .or(() -> tree.get().directory(directory).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(unknown(directory)));
+    }
+
+    /** Returns the rows directly under the directory. */
+    TreeLines.Contents below(Key directory, ChangeMarks marks) {
+        Children listed =
+                tree.get().listed(directory).map(KeyTree.Directory::children).orElse(Children.none());
+        boolean isAddedSince = loads.progress(directory).isEmpty()
+                && !placeholders.containsKey(directory)
+                && marks.of(directory, true).added() > 0;
+        Optional<TreeRow> status = status(directory);
+        if (status.isPresent() && !isAddedSince) {
+            return new TreeLines.Contents(listed, status);
+        }
+        Children shown = marks.withAdded(directory, listed);
+        return shown.isEmpty()
+                ? TreeLines.Contents.of(new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY))
+                : TreeLines.Contents.of(shown);
+    }
+
+    /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */
+    private TreeRow unknown(Key directory) {
+        Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
+        if (progress.isEmpty() && directory.equals(top)) {
+            return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);
+        }
+        return new TreeRow.Loading(
+                directory,
+                progress.map(DirectoryLoads.Progress::children).orElse(0),
+                progress.map(DirectoryLoads.Progress::bytes).orElse(0L));
+    }
+
+    /** A directory that is reloaded keeps its rows until the new listing is complete, or longer. */
+    private void progressed(Key directory, Children firstRows) {
+        int shown =
+                tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
+        if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
+            // The listing's revision is not known yet, so all retained events are replayed.
+            show(directory, new KeyTree.Directory(0, firstRows, false));
+        }
+        changed(directory);
+    }
+
+    private void show(Key directory, KeyTree.Directory listing) {
+        tree.set(tree.get().loaded(directory, listing, loads.retained(directory)));
+        onListed.accept(directory);
+    }
+
+    private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
+        placeholders.remove(directory);
+        outdated.remove(directory);
+        Lookup lookup = loaded.lookup();
+        if (lookup.node().isPresent() && loaded.isTooMany()) {
+            placeholders.put(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+        } else if (lookup.node().filter(DirectoryNode.class::isInstance).isPresent()) {
+            show(directory, new KeyTree.Directory(lookup.revision(), loaded.children(), true));
+            rereads.directoryLoaded(directory);
+        } else {
+            update(directory, lookup);
+        }
+        changed(directory, directory.parent());
+    }
+
+    private void notLoaded(Key directory, EtcdException failure) {
+        placeholders.remove(directory);
+        if (tree.get().directory(directory).isEmpty()) {
+            placeholders.put(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
+        }
+        changed(directory, directory.parent());
+    }
+
+    private void changed(Key... directories) {
+        onChanged.accept(Set.copyOf(List.of(directories)));
+    }
+
+    private void update(Key key, Lookup lookup) {
+        tree.set(lookup.node()
+                .map(node -> tree.get().reread(TreeEntry.of(node), lookup.revision()))
+                .orElseGet(() -> tree.get().missing(key, lookup.revision())));
+    }
+
+    void reread(Key key, Lookup lookup) {
+        KeyTree before = tree.get();
+        update(key, lookup);
+        if (!before.entry(key).equals(tree.get().entry(key))) {
+            changed(key.parent());
+        }
+    }
+
+    void updateFreshness() {
+        outdated.retainAll(tree.get().loadedDirectories());
+        if (outdated.isEmpty()) {
+            freshness.set(Freshness.CURRENT);
+        } else {
+            boolean isLoading =
+                    outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
+            freshness.set(isLoading ? Freshness.RELOADING : Freshness.OUTDATED);
+        }
+    }
+}

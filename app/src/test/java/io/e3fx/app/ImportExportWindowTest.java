@@ -128,7 +128,7 @@ class ImportExportWindowTest extends KitWindow {
     /** The number of keys that the last task skipped; 0 while it runs. */
     private int skipped() {
         Task task = driver.workspace().cluster().tasks().tasks().getFirst();
-        return task.state() instanceof Task.State.Finished(TaskReport report, var _)
+        return task.state() instanceof Task.State.Finished(TaskReport report)
                 ? report.failures().size()
                 : 0;
     }

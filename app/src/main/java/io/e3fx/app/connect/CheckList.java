@@ -72,13 +72,11 @@ final class CheckList extends VBox {
         StackPane picture = new StackPane(new IconView(icon));
         picture.setAlignment(Pos.TOP_CENTER);
         picture.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        Label name = Nodes.label(title, "step-title");
-        name.setMinWidth(Region.USE_PREF_SIZE);
+        Label name = Nodes.rigid(Nodes.label(title, "step-title"));
         Label words = Nodes.paragraph(details, "step-details");
         words.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(words, Priority.ALWAYS);
-        Label duration = Nodes.label(time, "step-details");
-        duration.setMinWidth(Region.USE_PREF_SIZE);
+        Label duration = Nodes.rigid(Nodes.label(time, "step-details"));
         HBox row = new HBox(picture, name, words, duration);
         row.setAlignment(Pos.TOP_LEFT);
         row.getStyleClass().addAll("step", "check-step", state);

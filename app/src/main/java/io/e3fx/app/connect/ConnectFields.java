@@ -4,20 +4,19 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
-import java.io.File;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -25,127 +24,82 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 
 /** The input fields of a connection. The advanced fields are shown on demand. */
 final class ConnectFields extends VBox {
 
-    private final Texts texts;
+    private final Controls ui;
     private final TextField address = new TextField();
     private final TextField name = new TextField();
     private final TextField group = new TextField();
-    private final ComboBox<Connection.Kind> kind = new ComboBox<>();
-    private final ComboBox<Connection.Colour> colour = new ComboBox<>();
-    private final ComboBox<Optional<ApiVersion>> api = new ComboBox<>();
+    private final ComboBox<Connection.Kind> kind;
+    private final ComboBox<Connection.Colour> colour;
+    private final ComboBox<Optional<ApiVersion>> api;
     private final CheckBox keychain = new CheckBox();
     private final TextField user = new TextField();
     private final PasswordField password = new PasswordField();
-    private final TextField ca = new TextField();
-    private final TextField certificate = new TextField();
-    private final TextField key = new TextField();
+    private final PathField ca;
+    private final PathField certificate;
+    private final PathField key;
     private final PasswordField keyPassword = new PasswordField();
     private final CheckBox unchecked = new CheckBox();
     private final TextField ssh = new TextField();
     private final TextField start = new TextField();
-    private final ComboBox<Character> separator = new ComboBox<>();
+    private final ComboBox<Character> separator;
     private final TextArea mapping = new FormArea();
     private final Map<WriteCaution, CheckBox> cautions = new EnumMap<>(WriteCaution.class);
     private final ToggleButton more = new ToggleButton();
 
     ConnectFields(Texts texts) {
-        this.texts = texts;
-        getStyleClass().add("connect-details");
-        setIds();
+        ui = new Controls(texts, "connect");
+        Controls saved = new Controls(texts, "connection");
+        kind = saved.choice("kind", List.of(Connection.Kind.values()));
+        colour = saved.choice("colour", List.of(Connection.Colour.values()));
+        api = saved.choice(
+                "api",
+                List.of(Optional.empty(), Optional.of(ApiVersion.V2), Optional.of(ApiVersion.V3)),
+                value -> value.map(ApiVersion::toString).orElse(saved.text("api.any")));
+        separator = ui.choice(
+                "separator",
+                Key.SEPARATORS.chars().mapToObj(each -> (char) each).toList(),
+                String::valueOf);
+        ca = file("ca");
+        certificate = file("certificate");
+        key = file("key");
         address.setPromptText("http://127.0.0.1:2379");
-        name.setPromptText(texts.get("connection.name.prompt"));
-        choices(kind, value -> texts.get("connection.kind." + value), Connection.Kind.values());
-        choices(colour, value -> texts.get("connection.colour." + value), Connection.Colour.values());
-        api.getItems().add(Optional.empty());
-        for (ApiVersion each : ApiVersion.values()) {
-            api.getItems().add(Optional.of(each));
-        }
-        api.setConverter(Controls.converter(
-                value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
-        api.setValue(Optional.empty());
         start.setPromptText(Key.ROOT.toString());
-        Key.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
-        separator.setValue(Key.SLASH);
-        separator.setTooltip(new Tooltip(texts.get("connect.separator.tooltip")));
-        separator.setAccessibleHelp(texts.get("connect.separator.tooltip"));
-        keychain.setText(texts.get("connection.keychain"));
-        unchecked.setText(texts.get("connect.unchecked"));
-        ssh.setPromptText(texts.get("connect.ssh.prompt"));
-        ssh.setTooltip(new Tooltip(texts.get("connect.ssh.tooltip")));
-        ssh.setAccessibleHelp(texts.get("connect.ssh.tooltip"));
         mapping.setPrefRowCount(2);
-        mapping.setPromptText(texts.get("connect.mapping.prompt"));
-        VBox details = details();
-        Nodes.shownWhen(details, more.selectedProperty());
-        more.setText(texts.get("connect.more"));
-        more.getStyleClass().addAll("flat", "connect-more");
-        more.selectedProperty()
-                .subscribe(isOpen -> more.setGraphic(new IconView(isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT)));
+        more.graphicProperty()
+                .bind(more.selectedProperty().map(isOpen -> (isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT).view()));
+        VBox details = Nodes.column(
+                "connect-details",
+                row(
+                        ui.field("user", user),
+                        ui.field("password", password),
+                        ui.field("start", start),
+                        narrow(separator),
+                        narrow(api)),
+                saved.named("keychain", keychain),
+                note("user.remark"),
+                RequestDialog.field(ui.text("ca"), ca),
+                RequestDialog.field(ui.text("certificate"), certificate),
+                RequestDialog.field(ui.text("key"), key),
+                ui.field("key.password", keyPassword),
+                ui.named("unchecked", unchecked),
+                ui.field("mapping", mapping),
+                note("mapping.remark"));
+        getStyleClass().add("connect-details");
         getChildren()
                 .addAll(
-                        row(field("connect.address", address), field("connect.ssh", ssh)),
-                        note("connect.hint"),
-                        row(
-                                field("connection.name", name),
-                                field("connection.group", group),
-                                narrow("connection.kind", kind),
-                                narrow("connection.colour", colour)),
+                        row(ui.field("address", address), ui.field("ssh", ssh)),
+                        note("hint"),
+                        row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
                         cautions(),
-                        more,
-                        details);
-    }
-
-    private void setIds() {
-        Map.ofEntries(
-                        Map.entry("address", address),
-                        Map.entry("connection-name", name),
-                        Map.entry("connection-group", group),
-                        Map.entry("connection-kind", kind),
-                        Map.entry("connection-colour", colour),
-                        Map.entry("connection-api", api),
-                        Map.entry("connection-keychain", keychain),
-                        Map.entry("connect-user", user),
-                        Map.entry("connect-ssh", ssh),
-                        Map.entry("connect-password", password),
-                        Map.entry("connect-start", start),
-                        Map.entry("connect-separator", separator),
-                        Map.entry("connect-ca", ca),
-                        Map.entry("connect-certificate", certificate),
-                        Map.entry("connect-key", key),
-                        Map.entry("connect-key-password", keyPassword),
-                        Map.entry("connect-unchecked", unchecked),
-                        Map.entry("connect-mapping", mapping),
-                        Map.entry("connect-more", more))
-                .forEach((id, node) -> node.setId(id));
-    }
-
-    private VBox details() {
-        VBox details = new VBox(
-                row(
-                        field("connect.user", user),
-                        field("connect.password", password),
-                        field("connect.start", start),
-                        narrow("connect.separator", separator),
-                        narrow("connection.api", api)),
-                keychain,
-                note("connect.user.remark"),
-                file("connect.ca", ca),
-                file("connect.certificate", certificate),
-                file("connect.key", key),
-                field("connect.key.password", keyPassword),
-                unchecked,
-                field("connect.mapping", mapping),
-                note("connect.mapping.remark"));
-        details.getStyleClass().add("connect-details");
-        return details;
+                        ui.named("more", more, "flat", "connect-more"),
+                        Nodes.shownWhen(details, more.selectedProperty()));
+        address.setId("address");
     }
 
     /** Whether the advanced fields are shown. */
@@ -197,9 +151,9 @@ final class ConnectFields extends VBox {
         user.setText(form.user());
         ssh.setText(form.ssh());
         password.setText(form.password());
-        ca.setText(form.files().ca());
-        certificate.setText(form.files().certificate());
-        key.setText(form.files().key());
+        ca.typed().setText(form.files().ca());
+        certificate.typed().setText(form.files().certificate());
+        key.typed().setText(form.files().key());
         keyPassword.setText(form.files().password());
         unchecked.setSelected(form.files().check() == TlsFiles.Check.OFF);
         mapping.setText(form.mapping());
@@ -223,9 +177,9 @@ final class ConnectFields extends VBox {
                         user.getText(),
                         password.getText(),
                         new ConnectForm.Files(
-                                ca.getText(),
-                                certificate.getText(),
-                                key.getText(),
+                                ca.typed().getText(),
+                                certificate.typed().getText(),
+                                key.typed().getText(),
                                 keyPassword.getText(),
                                 unchecked.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON),
                         mapping.getText(),
@@ -248,71 +202,33 @@ final class ConnectFields extends VBox {
                 kind.setValue(Connection.Kind.OTHER);
             }
         });
-        HBox row = new HBox(caution(WriteCaution.READ_ONLY), production);
-        row.getStyleClass().add("connect-cautions");
-        return row;
+        return Nodes.row("connect-cautions", caution(WriteCaution.READ_ONLY), production);
     }
 
     private CheckBox caution(WriteCaution caution) {
-        CheckBox choice = new CheckBox(texts.get("connect.caution." + caution));
-        choice.setId("connect-" + caution);
-        choice.setTooltip(new Tooltip(texts.get("connect.caution.tooltip." + caution)));
-        choice.setAccessibleHelp(texts.get("connect.caution.tooltip." + caution));
+        CheckBox choice = ui.id(caution.name(), ui.checkBox("caution." + caution, false));
         cautions.put(caution, choice);
         return choice;
     }
 
     private Label note(String text) {
-        return Nodes.paragraph(texts.get(text), "remark");
+        return Nodes.paragraph(ui.text(text), "remark");
     }
 
     private static HBox row(Node... fields) {
-        HBox row = new HBox(fields);
-        row.getStyleClass().add("connect-row");
-        return row;
+        List.of(fields).forEach(Nodes::grow);
+        return Nodes.row("connect-row", fields);
     }
 
-    private VBox field(String text, Node control) {
-        Label label = Nodes.label(texts.get(text), "field-name");
-        label.setLabelFor(control);
-        control.setAccessibleText(texts.get(text));
-        VBox field = new VBox(label, control);
-        field.getStyleClass().add("field");
-        HBox.setHgrow(field, Priority.ALWAYS);
-        return field;
-    }
-
-    /** A labelled combo box that never shrinks below its preferred width. */
-    private VBox narrow(String text, ComboBox<?> choice) {
+    private static VBox narrow(ComboBox<?> choice) {
         choice.setMaxWidth(Double.MAX_VALUE);
-        VBox field = field(text, choice);
-        field.setMinWidth(VBox.USE_PREF_SIZE);
-        return field;
+        return Nodes.rigid(RequestDialog.field(choice.getAccessibleText(), choice));
     }
 
-    private VBox file(String text, TextField path) {
-        Button choose =
-                Nodes.button(Icon.DIRECTORY_OPEN, texts.get("connect.choose"), () -> choose(texts.get(text), path));
-        choose.setAccessibleText(texts.get("connect.choose.accessible", texts.get(text)));
-        choose.setMinWidth(Button.USE_PREF_SIZE);
-        HBox.setHgrow(path, Priority.ALWAYS);
-        VBox field = field(text, row(path, choose));
-        path.setAccessibleText(texts.get(text));
-        return field;
-    }
-
-    private void choose(String title, TextField path) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(title);
-        File selected = chooser.showOpenDialog(getScene().getWindow());
-        if (selected != null) {
-            path.setText(selected.getPath());
-        }
-    }
-
-    private static <T> void choices(ComboBox<T> box, Function<T, String> word, T[] values) {
-        box.getItems().setAll(values);
-        box.setConverter(Controls.converter(word));
-        box.setValue(values[0]);
+    private PathField file(String text) {
+        PathField path = new PathField("connect-" + text, ui.texts());
+        path.addChooser("connect.choose", () -> path.openFile(getScene().getWindow()))
+                .setAccessibleText(ui.text("choose.accessible", ui.text(text)));
+        return path;
     }
 }

@@ -10,10 +10,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
@@ -68,9 +66,7 @@ public final class ConnectionsView extends VBox {
         title.setAlignment(Pos.CENTER_LEFT);
         getChildren().setAll(title);
         if (connections.isEmpty()) {
-            Label none = Nodes.label(texts.get("connections.none"), "remark");
-            none.setWrapText(true);
-            getChildren().add(none);
+            getChildren().add(Nodes.paragraph(texts.get("connections.none"), "remark"));
         }
         List<Connection> sorted = new ArrayList<>(connections);
         sorted.sort(Comparator.comparing(ConnectionsView::groupOrder)
@@ -91,11 +87,8 @@ public final class ConnectionsView extends VBox {
 
     private HBox row(Connection connection) {
         String addresses = connection.form().addresses();
-        int comma = addresses.indexOf(',');
-        String first = comma < 0 ? addresses : addresses.substring(0, comma);
-        HBox name = new HBox(Nodes.label(connection.name(), "connection-name"));
-        name.setAlignment(Pos.CENTER_LEFT);
-        name.getStyleClass().add("connection-words");
+        String first = addresses.split(",", 2)[0];
+        HBox name = Nodes.row("connection-words", Nodes.label(connection.name(), "connection-name"));
         if (connection.kind() != Connection.Kind.OTHER) {
             name.getChildren()
                     .add(Nodes.label(
@@ -104,26 +97,25 @@ public final class ConnectionsView extends VBox {
                             "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
         }
         VBox lines = new VBox(name, Nodes.label(connection.form().withSshHost(first), "connection-address"));
-        HBox words = new HBox(
-                connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()), lines);
-        words.setAlignment(Pos.CENTER_LEFT);
-        words.getStyleClass().add("connection-words");
-        Button open = new Button();
+        HBox words = Nodes.row(
+                "connection-words",
+                connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()),
+                lines);
+        Button open = Nodes.button("", () -> actions.open(connection), Styles.FLAT, "connection-open");
         open.setGraphic(words);
         open.setId("connection-" + connection.name());
         open.setAccessibleText(texts.get(
                 "connection.open", connection.name(), connection.form().withSshHost(addresses)));
-        open.getStyleClass().addAll(Styles.FLAT, "connection-open");
-        open.setOnAction(_ -> actions.open(connection));
+
         open.setAlignment(Pos.CENTER_LEFT);
         open.setMaxWidth(Double.MAX_VALUE);
         open.setTooltip(new Tooltip(addresses));
         HBox.setHgrow(open, Priority.ALWAYS);
         MenuButton menu = menu(
                 texts.get("connection.more", connection.name()),
-                item("connection.edit", Icon.EDIT, connection, actions::edit),
-                item("connection.duplicate", Icon.COPY, connection, actions::duplicate),
-                item("connection.delete", Icon.DELETE, connection, actions::delete));
+                item("connection.edit", Icon.EDIT, () -> actions.edit(connection)),
+                item("connection.duplicate", Icon.COPY, () -> actions.duplicate(connection)),
+                item("connection.delete", Icon.DELETE, () -> actions.delete(connection)));
         HBox row = new HBox(open, menu);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
@@ -141,10 +133,6 @@ public final class ConnectionsView extends VBox {
         menu.setAccessibleText(name);
         menu.getStyleClass().addAll(Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
         return menu;
-    }
-
-    private MenuItem item(String text, Icon icon, Connection connection, Consumer<Connection> action) {
-        return item(text, icon, () -> action.accept(connection));
     }
 
     private MenuItem item(String text, Icon icon, Runnable action) {

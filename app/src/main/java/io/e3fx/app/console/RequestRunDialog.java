@@ -35,7 +35,7 @@ final class RequestRunDialog extends RequestDialog {
     private final Texts texts;
     private final Latest running;
     private final TextArea line = new FormArea();
-    private final TextArea responseBody = new FormArea();
+    private final TextArea responseBody = FormArea.readOnly("");
     private final Label request;
     private final Label notes;
     private final Label status;
@@ -57,9 +57,7 @@ final class RequestRunDialog extends RequestDialog {
         request.setMaxSize(Double.MAX_VALUE, 140);
         notes = ui.label("notes", "remark");
         status = ui.label("status", "field-name");
-        ui.named("answer", responseBody, "code").setEditable(false);
-        responseBody.setWrapText(true);
-        Nodes.show(responseBody, false);
+        Nodes.show(ui.named("answer", responseBody, "code"), false);
         if (replayed.isPresent()) {
             prepare(replayed.get());
             notes.setText(ui.text(replayed.get().isRead() ? "replay.read" : "replay.write"));
@@ -69,11 +67,9 @@ final class RequestRunDialog extends RequestDialog {
             line.setPrefRowCount(4);
             line.setPromptText(ui.text("curl.prompt"));
             line.textProperty().subscribe(this::read);
-            content().getChildren().add(field(ui.text("curl.label"), ui.id("line", line)));
+            append(field(ui.text("curl.label"), ui.id("line", line)));
         }
-        content()
-                .getChildren()
-                .addAll(Nodes.label(ui.text("request"), "field-name"), request, notes, status, responseBody);
+        append(Nodes.label(ui.text("request"), "field-name"), request, notes, status, responseBody);
         content().getStyleClass().add("connect-content");
         denyWhen(ready.map(next -> next.filter(one -> !one.isRead())
                 .flatMap(_ -> page.availability().denial(Need.MAINTAIN).getValue())));

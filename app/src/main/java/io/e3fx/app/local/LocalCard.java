@@ -21,11 +21,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /** The card that starts the local cluster and lists the startup steps as they run. */
@@ -42,10 +39,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final LocalViewModel model;
     private final Texts texts;
     private final Consumer<List<Endpoint>> open;
-    private final VBox facts = new VBox();
-    private final VBox steps = new VBox();
+    private final VBox facts = Nodes.column("choice-facts");
+    private final VBox steps = Nodes.column("steps");
     private final Banner banner = new Banner();
-    private final HBox leftRunning;
+    private final Label leftRunning;
     private final CheckBox keep;
     private final Button start;
     private final Button choose;
@@ -91,34 +88,32 @@ public final class LocalCard extends VBox implements AutoCloseable {
             keep.setSelected(model.keptRunningProperty().get());
             model.toggleKeepRunning();
         });
-        StackPane picture = new StackPane(new IconView(Icon.CLUSTER));
-        picture.getStyleClass().add("choice-picture");
+
         Label size = Nodes.label("", "choice-subtitle");
         VBox words = new VBox(Nodes.label(title(), "choice-title"), size);
-        HBox head = new HBox(picture, words);
-        head.getStyleClass().add("choice-head");
-        head.setAlignment(Pos.CENTER_LEFT);
-        facts.getStyleClass().add("choice-facts");
-        HBox ports = fact(Icon.LINK, "");
-        Label portsText = (Label) ports.getChildren().getLast();
-        facts.getChildren()
-                .addAll(
-                        ports,
-                        dataFact(texts.get("local.fact.data", home(model))),
-                        fact(Icon.CHECK, texts.get("local.fact.loopback")));
-        steps.getStyleClass().add("steps");
+
+        Label portsText = fact(Icon.LINK, "");
+        Label data = Nodes.truncating(fact(Icon.SAVE, texts.get("local.fact.data", home(model))));
+        data.setWrapText(false);
+        data.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        facts.getChildren().addAll(portsText, data, fact(Icon.CHECK, texts.get("local.fact.loopback")));
+
         steps.setId("start-steps");
-        VBox space = new VBox();
-        VBox.setVgrow(space, Priority.ALWAYS);
-        VBox running = new VBox(leftRunning, keep);
-        running.getStyleClass().add("choice-facts");
+
+        VBox running = Nodes.column("choice-facts", leftRunning, keep);
         buttons.getChildren().addAll(start, choose, show, stop, cancel, forget);
         buttons.getStyleClass().add("choice-buttons");
         buttons.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(head, facts, steps, banner, running, space, buttons);
-        subscriptions.add(model.phaseProperty().subscribe(_ -> show()));
-        subscriptions.add(model.progressProperty().subscribe(_ -> show()));
-        subscriptions.add(model.originProperty().subscribe(_ -> show()));
+        getChildren()
+                .addAll(
+                        Nodes.head(Icon.CLUSTER, words),
+                        facts,
+                        steps,
+                        banner,
+                        running,
+                        Nodes.grow(new VBox()),
+                        buttons);
+        subscriptions.onChange(this::show, model.phaseProperty(), model.progressProperty(), model.originProperty());
         subscriptions.add(model.addressesProperty().subscribe(now -> {
             portsText.setText(texts.get("local.fact.ports", ports(now)));
             // Count stopped members too.
@@ -167,24 +162,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    private static HBox fact(Icon icon, String text) {
-        Label words = Nodes.label(text, "choice-fact");
-        words.setWrapText(true);
-        HBox.setHgrow(words, Priority.ALWAYS);
-        HBox row = new HBox(new IconView(icon), words);
-        row.getStyleClass().add("choice-fact-row");
-        row.setAlignment(Pos.CENTER_LEFT);
-        return row;
-    }
-
-    /** Shortens a long path in the middle instead of wrapping it. */
-    private static HBox dataFact(String text) {
-        HBox row = fact(Icon.SAVE, text);
-        Label words = (Label) row.getChildren().getLast();
-        words.setWrapText(false);
-        words.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        words.setTooltip(new Tooltip(text));
-        return row;
+    private static Label fact(Icon icon, String text) {
+        Label fact = Nodes.paragraph(text, "choice-fact");
+        fact.setGraphic(icon.view());
+        return fact;
     }
 
     private void show() {
@@ -243,10 +224,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
                     failure.message());
             return;
         }
-        Button connect = new Button(texts.get("local.attach"));
+        Button connect = Nodes.button(texts.get("local.attach"), () -> open.accept(failure.running()), Styles.SMALL);
         connect.setId("attach-local");
-        connect.getStyleClass().add(Styles.SMALL);
-        connect.setOnAction(_ -> open.accept(failure.running()));
         banner.display(Banner.Tone.WARNING, texts.get("local.inUse"), failure.message(), connect);
     }
 
@@ -262,11 +241,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
             case StartProgress.Subject.Member member -> texts.get("local.step.member", member.name());
             case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
         };
-        Label details = Nodes.label(step.details(), "step-details");
-        details.setMinWidth(0);
-        if (!step.details().isEmpty()) {
-            details.setTooltip(new Tooltip(step.details()));
-        }
+        Label details = Nodes.truncating(Nodes.label(step.details(), "step-details"));
         HBox row = new HBox(new IconView(icon), Nodes.label(title, "step-title"), Nodes.spacer(), details);
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass()

@@ -10,13 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Lists the clusters on this machine, each with its action buttons. Hidden while there are none. */
@@ -72,14 +70,11 @@ public final class LocalClustersView extends VBox {
                 texts.get(
                         "localClusters." + cluster.state(), cluster.endpoints().size()),
                 "remark");
-        VBox words = new VBox(name, state);
+        VBox words = Nodes.grow(new VBox(name, state));
         words.setMinWidth(0);
         Tooltip.install(words, new Tooltip(cluster.folder().toString()));
-        HBox.setHgrow(words, Priority.ALWAYS);
-        HBox row = new HBox(new IconView(Icon.CLUSTER), words);
+        HBox row = Nodes.row("local-row", new IconView(Icon.CLUSTER), words);
         row.getChildren().addAll(buttons(cluster));
-        row.setAlignment(Pos.CENTER_LEFT);
-        row.getStyleClass().add("local-row");
         return row;
     }
 
@@ -97,13 +92,13 @@ public final class LocalClustersView extends VBox {
     }
 
     private Button button(LocalClusters.Known cluster, String name, Consumer<LocalClusters.Known> action) {
-        Button button = new Button(texts.get("localClusters." + name));
+        Button button = Nodes.button(
+                texts.get("localClusters." + name),
+                () -> action.accept(latest.getOrDefault(cluster.name(), cluster)),
+                Styles.SMALL);
         button.setId(name + "-cluster-" + cluster.name());
-        button.setMnemonicParsing(false);
         button.setAccessibleText(button.getText() + " " + cluster.name());
-        button.getStyleClass().add(Styles.SMALL);
         button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(_ -> action.accept(latest.getOrDefault(cluster.name(), cluster)));
         return button;
     }
 }

@@ -3,6 +3,8 @@ package io.e3fx.app.local;
 import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
@@ -18,14 +20,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
-import javafx.scene.layout.HBox;
 import javafx.stage.Window;
-import javafx.util.Subscription;
 
 /** Asks for the name, size and memory of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
@@ -37,14 +38,13 @@ public final class NewClusterDialog extends RequestDialog {
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
     private final PathField from;
-    private final Background background;
     private final Banner laterWrites = new Banner();
-    private Subscription checking = Subscription.EMPTY;
+    private final Latest checking;
 
     /** Whether the WAL of the typed path has been checked, so that any warning is visible. */
     private boolean isChecked;
 
-    private int members;
+    private final ObjectProperty<Integer> members;
 
     /**
      * Creates the dialog.
@@ -62,10 +62,11 @@ public final class NewClusterDialog extends RequestDialog {
             BiConsumer<String, ClusterSpec> start) {
         super(owner, Icon.CLUSTER, texts.get("newCluster.title"), texts.get("local.start"), texts.get("cancel"));
         this.taken = taken;
-        this.background = background;
         this.texts = texts;
         this.start = start;
+        checking = new Latest(background);
         memory = new MemoryField(Optional.empty(), texts);
+        Controls ids = new Controls(texts, "new-cluster");
         name.setId("new-cluster-name");
         // A cluster created from a snapshot should not take the default cluster's name. It defaults to one member, to
         // save memory.
@@ -74,34 +75,32 @@ public final class NewClusterDialog extends RequestDialog {
                         ? taken
                         : Stream.concat(taken.stream(), Stream.of(ClusterName.DEFAULT))
                                 .toList()));
-        members = snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1;
+        members = new SimpleObjectProperty<>(snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1);
+        Node sizes = Nodes.segmented(
+                NewCluster.SIZES, members, size -> ids.id(size.toString(), new ToggleButton(size.toString())));
         from = new PathField("new-cluster-from", texts);
         from.typed().setText(snapshot.map(Path::toString).orElse(""));
-        from.typed().setAccessibleText(texts.get("newCluster.from"));
         from.addChooser("snapshot.open.file", () -> from.openFile(owner));
-        content()
-                .getChildren()
-                .addAll(
-                        field(texts.get("newCluster.name"), name),
-                        field(texts.get("newCluster.members"), sizes()),
-                        note,
-                        memory,
-                        field(texts.get("newCluster.from"), from),
-                        laterWrites);
+        append(
+                field(texts.get("newCluster.name"), name),
+                field(texts.get("newCluster.members"), sizes),
+                note,
+                memory,
+                field(texts.get("newCluster.from"), from),
+                laterWrites);
         laterWrites.setId("new-cluster-later-writes");
-        selectSize(members);
+        members.subscribe(size -> note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size))));
         from.typed().textProperty().subscribe(() -> {
-            checking.unsubscribe();
+            checking.cancel();
             showCheck(Optional.empty());
         });
-        onClosed(() -> checking.unsubscribe());
+        onClosed(checking::cancel);
         snapshot.ifPresent(path -> check(path, () -> {}));
     }
 
     /** Warns if the WAL has writes that are missing from the database; otherwise runs {@code ifComplete}. */
     private void check(Path path, Runnable ifComplete) {
-        checking.unsubscribe();
-        checking = background.runInterruptibly(() -> LaterWrites.of(path), writes -> {
+        checking.run(() -> LaterWrites.of(path), writes -> {
             showCheck(Optional.of(writes));
             if (writes instanceof LaterWrites.None) {
                 ifComplete.run();
@@ -141,7 +140,7 @@ public final class NewClusterDialog extends RequestDialog {
         ClusterSpec spec;
         try {
             spec = new ClusterSpec(
-                    OptionalInt.of(members),
+                    OptionalInt.of(members.get()),
                     OptionalInt.empty(),
                     Optional.empty(),
                     memory.value(),
@@ -156,29 +155,5 @@ public final class NewClusterDialog extends RequestDialog {
         }
         close();
         start.accept(cluster, spec);
-    }
-
-    private HBox sizes() {
-        HBox sizes = new HBox();
-        sizes.getStyleClass().add("dialog-choices");
-        ToggleGroup group = new ToggleGroup();
-        for (int size : NewCluster.SIZES) {
-            ToggleButton button = new ToggleButton(Integer.toString(size));
-            button.setId("new-cluster-" + size);
-            button.setToggleGroup(group);
-            button.setSelected(size == members);
-            button.setOnAction(_ -> {
-                // Clicking the selected size must not deselect it.
-                button.setSelected(true);
-                selectSize(size);
-            });
-            sizes.getChildren().add(button);
-        }
-        return sizes;
-    }
-
-    private void selectSize(int size) {
-        members = size;
-        note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size)));
     }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
@@ -38,8 +37,8 @@ public final class Drawer extends BorderPane {
 
     private final SplitPane split = new SplitPane();
     private final StackPane shown = new StackPane();
-    private final HBox bar = new HBox();
-    private final HBox names = new HBox();
+    private final HBox bar = Nodes.row("tool-bar-line");
+    private final HBox names = Nodes.row("tool-names");
     private final Button collapse;
     private final Map<String, Pane> panes = new LinkedHashMap<>();
     private Optional<Pane> open = Optional.empty();
@@ -78,11 +77,7 @@ public final class Drawer extends BorderPane {
         collapse = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("tools.close"), this::close);
         collapse.setId("tools-close");
         Nodes.show(collapse, false);
-        names.setAlignment(Pos.CENTER_LEFT);
-        names.getStyleClass().add("tool-names");
         bar.getChildren().addAll(names, Nodes.spacer(), collapse);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-bar-line");
         setCenter(split);
         setBottom(bar);
     }

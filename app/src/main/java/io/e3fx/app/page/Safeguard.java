@@ -3,6 +3,7 @@ package io.e3fx.app.page;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.session.KubernetesGuard;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PopoverButton;
@@ -22,6 +23,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -120,7 +122,7 @@ public final class Safeguard {
      */
     public void confirmIfProduction(String what, Runnable change) {
         if (isProduction.get()) {
-            new ProductionDialog(host.window(), address, what, context.texts(), change).show();
+            askForWord(address, what, change);
         } else {
             change.run();
         }
@@ -222,5 +224,19 @@ public final class Safeguard {
     private String text(String name, Object... facts) {
         Texts texts = context.texts();
         return texts.get(name, facts);
+    }
+
+    private void askForWord(String address, String what, Runnable change) {
+        Controls ui = new Controls(context.texts(), "production");
+        TextField word = ui.id("word", new TextField());
+        String wanted = ui.text("typed");
+        new Form(host.window(), Icon.WARNING, context.texts(), "production")
+                .destructive()
+                .add(Nodes.paragraph(what, "dialog-path"))
+                .paragraph(ui.text("marked", address))
+                .input(ui.text("word", wanted), word)
+                .submittedBy(word)
+                .require(word, () -> word.getText().strip().equalsIgnoreCase(wanted), ui.text("wrong", wanted))
+                .confirm(change);
     }
 }

@@ -56,8 +56,7 @@ public final class ToolPanes extends BorderPane {
         StackPane section = holder();
         sections = new Deck(tabs, content -> section.getChildren().setAll(content));
 
-        VBox rail = new VBox();
-        rail.getStyleClass().add("rail");
+        VBox rail = Nodes.column("rail");
         StackPane page = holder();
         BorderPane body = stack(head, page);
         pages = new Deck(rail, content -> {
@@ -90,8 +89,7 @@ public final class ToolPanes extends BorderPane {
      * @return a short text, such as a count, for a badge on its button; empty for none
      */
     public StringProperty addPage(String id, String title, Icon icon, Node content) {
-        Label badge = Nodes.label("", "rail-badge");
-        badge.setMinWidth(USE_PREF_SIZE);
+        Label badge = Nodes.rigid(Nodes.label("", "rail-badge"));
         Nodes.shownWhen(badge, badge.textProperty().isNotEmpty());
         StackPane.setAlignment(badge, Pos.TOP_RIGHT);
         ToggleButton button = new ToggleButton(title, new StackPane(new IconView(icon), badge));

@@ -2,17 +2,17 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
-import javafx.scene.control.TextArea;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
@@ -42,22 +42,12 @@ final class AboutDialog {
     }
 
     private static void show(Window owner, Texts texts, Optional<String> licences) {
-        Dialog<ButtonType> about = Dialogs.create(owner);
-        about.setTitle(texts.get("about.title"));
-        about.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
-        VBox words = new VBox(
-                Nodes.label((texts.get("app.name") + " " + version()).strip(), "dialog-title"),
+        VBox words = Nodes.column(
+                "dialog-body",
+                Nodes.label((texts.get("app.name") + " " + version()).strip()),
                 Nodes.label(texts.get("about.text"), "dialog-sentence"));
-        licences.ifPresent(text -> {
-            TextArea list = new TextArea(text.strip());
-            list.setWrapText(true);
-            list.setEditable(false);
-            list.setAccessibleText(texts.get("about.licences"));
-            words.getChildren().addAll(Nodes.label(texts.get("about.licences")), list);
-        });
-        words.getStyleClass().add("dialog-content");
-        about.getDialogPane().getStyleClass().add("request-dialog");
-        about.getDialogPane().setContent(Dialogs.scrolling(words));
-        about.show();
+        licences.ifPresent(text -> words.getChildren()
+                .add(RequestDialog.field(texts.get("about.licences"), FormArea.readOnly(text.strip()))));
+        Dialogs.show(owner, Icon.INFO, texts.get("about.title"), words);
     }
 }

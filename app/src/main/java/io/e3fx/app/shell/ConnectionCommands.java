@@ -2,12 +2,11 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.ConnectDialog;
 import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.ConnectPrompts;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.connect.KeychainPasswords;
-import io.e3fx.app.connect.PasswordDialog;
-import io.e3fx.app.connect.SshPromptDialog;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
@@ -52,7 +51,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.context = context;
         this.show = show;
         this.tunnels = new SshTunnels(
-                SshPromptDialog.handler(host::window, context.background().mailbox(), context.texts()));
+                ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
     }
 
     /** Stops all SSH tunnels. */
@@ -153,59 +152,43 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     /** Imports the connections in the file, keeping the existing ones. */
     void importFrom(Path file) {
-        context.background()
-                .run(
-                        () -> {
-                            try {
-                                return new Imported(ConnectionsJson.parse(UserFiles.text(file)), "");
-                            } catch (InvalidFileException invalidFile) {
-                                return new Imported(
-                                        List.of(), text("file.fault." + invalidFile.fault(), invalidFile.arguments()));
-                            }
-                        },
-                        imported -> {
-                            if (imported.problem().isEmpty()) {
-                                settingsStore
-                                        .connectionsProperty()
-                                        .set(Connections.join(all(), imported.connections()));
-                                host.toast(text(
-                                        "connections.taken",
-                                        imported.connections().size()));
-                            } else {
-                                host.warn(text("connections.notTaken", file, imported.problem()));
-                            }
-                        });
+        context.background().run(() -> read(file), Runnable::run);
     }
 
-    private record Imported(List<Connection> connections, String problem) {}
+    /** Reads the file, and returns what to do on the FX thread. */
+    private Runnable read(Path file) {
+        try {
+            List<Connection> imported = ConnectionsJson.parse(UserFiles.text(file));
+            return () -> {
+                settingsStore.connectionsProperty().set(Connections.join(all(), imported));
+                host.toast(text("connections.taken", imported.size()));
+            };
+        } catch (InvalidFileException invalid) {
+            String problem = text("file.fault." + invalid.fault(), invalid.arguments());
+            return () -> host.warn(text("connections.notTaken", file, problem));
+        }
+    }
 
     /** Exports all connections to the file, without passwords. */
     void exportTo(Path file) {
         String json = ConnectionsJson.render(all());
-        context.background()
-                .run(
-                        () -> {
-                            try {
-                                Files.writeString(file, json);
-                                return "";
-                            } catch (IOException failure) {
-                                return String.valueOf(failure.getMessage());
-                            }
-                        },
-                        problem -> {
-                            if (problem.isEmpty()) {
-                                host.toast(text("connections.given", file));
-                            } else {
-                                host.warn(text("connections.notGiven", file, problem));
-                            }
-                        });
+        context.background().run(() -> write(file, json), Runnable::run);
+    }
+
+    private Runnable write(Path file, String json) {
+        try {
+            Files.writeString(file, json);
+            return () -> host.toast(text("connections.given", file));
+        } catch (IOException failure) {
+            return () -> host.warn(text("connections.notGiven", file, String.valueOf(failure.getMessage())));
+        }
     }
 
     /** Fills in the passwords from the keychain, or else prompts the user. */
     private void fill(Connection connection, Consumer<Optional<Connection>> filled) {
         context.background().run(() -> withKeychain(connection), found -> {
             if (found.form().lacksPassword()) {
-                new PasswordDialog(host.window(), found, context.texts(), filled).show();
+                ConnectPrompts.askPassword(host.window(), found, context.texts(), filled);
             } else {
                 filled.accept(Optional.of(found));
             }

@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -363,10 +362,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         HBox.setHgrow(menu.bar(), Priority.ALWAYS);
         Button appearance = Nodes.iconButton(Icon.SYSTEM, context.texts().get("appearance.toggle"), theme::toggle);
         appearance.setId("appearance");
-        HBox top = new HBox(menu.bar(), appearance);
-        top.setAlignment(Pos.CENTER_LEFT);
-        top.getStyleClass().add("top-bar");
-        return top;
+        return Nodes.row("top-bar", menu.bar(), appearance);
     }
 
     /** Deferred, because a page can take the focus only after layout. */

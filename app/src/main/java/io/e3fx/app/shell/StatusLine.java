@@ -30,7 +30,7 @@ final class StatusLine {
     private final PageContext context;
     private final IconView icon = new IconView(Icon.HOME);
     private final HBox light = Nodes.row("status-light", icon);
-    private final Label word = Nodes.label("", "status-word");
+    private final Label word = Nodes.rigid(Nodes.label("", "status-word"));
     private final Label endpoint = Nodes.label("", "status-text");
 
     private final BorderPane slot = new BorderPane();
@@ -44,7 +44,6 @@ final class StatusLine {
         home = new Banners(context.texts());
         banners = home;
         word.setId("status-word");
-        word.setMinWidth(Label.USE_PREF_SIZE);
         Nodes.shownWhen(
                 endpoint,
                 slot.centerProperty()

@@ -15,6 +15,7 @@ import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
@@ -32,7 +33,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.image.ImageView;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -63,10 +63,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final Button connect;
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
-    private final VBox recent = new VBox();
-    private final VBox firstSteps = new VBox();
+    private final VBox recent = Nodes.column("recent");
+    private final VBox firstSteps = Nodes.column("first-steps");
     private final HBox known = new HBox();
-    private final VBox column = new VBox();
+    private final VBox column = Nodes.column("welcome-column");
     private final HBox hero;
     private boolean hasConnections;
     private boolean hasRecent;
@@ -100,7 +100,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         cards.setAlignment(Pos.TOP_CENTER);
         // An error message makes a card taller; the page should then scroll.
         cards.setMinHeight(USE_PREF_SIZE);
-        recent.getStyleClass().add("recent");
         Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
         promise.setWrapText(true);
         connections = new ConnectionsView(connecting, texts);
@@ -114,7 +113,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                         Nodes.column("known-clusters", onThisMachine, snapshot));
         known.getStyleClass().add("choice-cards");
         known.setMinHeight(USE_PREF_SIZE);
-        firstSteps.getStyleClass().add("first-steps");
         subscriptions.add(clusters.defaultCluster()
                 .addressesProperty()
                 .subscribe(now -> now.stream().findFirst().ifPresent(first -> showFirstSteps(first, copy))));
@@ -124,7 +122,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 this::arrange,
                 clusters.knownProperty(),
                 clusters.defaultCluster().phaseProperty());
-        column.getStyleClass().add("welcome-column");
         column.setAlignment(Pos.TOP_LEFT);
         StackPane page = new StackPane(column);
         page.getStyleClass().add("welcome-page");
@@ -206,10 +203,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 Nodes.label(context.texts().get("welcome.title"), "hero-title"),
                 Nodes.label(context.texts().get("welcome.subtitle"), "hero-subtitle"));
         words.setAlignment(Pos.CENTER_LEFT);
-        HBox hero = new HBox(mark, words);
-        hero.setAlignment(Pos.CENTER_LEFT);
-        hero.getStyleClass().add("hero");
-        return hero;
+        return Nodes.row("hero", mark, words);
     }
 
     /** Shows example commands for a member's current or planned address. */
@@ -224,41 +218,26 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     private HBox command(String line, Consumer<String> copy) {
-        Label code = Nodes.label(line, "command-text");
+        Label code = Nodes.grow(Nodes.label(line, "command-text"));
         code.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(code, Priority.ALWAYS);
-        HBox box = new HBox(
+        return Nodes.row(
+                "command",
                 code,
                 Nodes.iconButton(Icon.COPY, context.texts().get("details.curl.copy", line), () -> copy.accept(line)));
-        box.setAlignment(Pos.CENTER_LEFT);
-        box.getStyleClass().add("command");
-        return box;
     }
 
     private VBox connectCard() {
         Texts texts = context.texts();
-        StackPane picture = new StackPane(new IconView(Icon.CONNECT));
-        picture.getStyleClass().add("choice-picture");
-        HBox head = new HBox(
-                picture,
-                new VBox(
-                        Nodes.label(texts.get("connect.title"), "choice-title"),
-                        Nodes.label(texts.get("connect.subtitle"), "choice-subtitle")));
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("choice-head");
+        VBox titles = new VBox(
+                Nodes.label(texts.get("connect.title"), "choice-title"),
+                Nodes.label(texts.get("connect.subtitle"), "choice-subtitle"));
         address.setId("address");
         address.setLeft(new IconView(Icon.LINK));
         address.setPromptText(DEFAULT_ADDRESS);
-        address.setAccessibleText(texts.get("connect.address"));
+
         address.setOnAction(_ -> connect());
-        Label label = Nodes.label(texts.get("connect.address"), "field-name");
-        label.setLabelFor(address);
-        VBox field = new VBox(label, address);
-        field.getStyleClass().add("field");
-        Label hint = Nodes.label(texts.get("connect.hint"), "choice-fact");
-        hint.setWrapText(true);
-        VBox space = new VBox();
-        VBox.setVgrow(space, Priority.ALWAYS);
+        VBox field = RequestDialog.field(texts.get("connect.address"), address);
+        Label hint = Nodes.paragraph(texts.get("connect.hint"), "choice-fact");
         Button options = Nodes.button(
                 Icon.SETTINGS,
                 texts.get("connect.options"),
@@ -267,7 +246,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         options.setId("connect-options");
         FlowPane buttons = new FlowPane(connect, options);
         buttons.getStyleClass().add("choice-buttons");
-        VBox card = new VBox(head, field, hint, problem, space, buttons);
+        VBox card = new VBox(Nodes.head(Icon.CONNECT, titles), field, hint, problem, Nodes.grow(new VBox()), buttons);
         card.getStyleClass().addAll("choice-card", "connect-card");
         return card;
     }

@@ -18,10 +18,12 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
 /**
@@ -41,7 +43,7 @@ public record Controls(Texts texts, String feature) {
         return node;
     }
 
-    /** Gives a control its ID, its label or accessible name, and its tooltip. */
+    /** Gives a control its ID, its label or accessible name, its tooltip, and the prompt {@code NAME.prompt}. */
     public <C extends Control> C named(String name, C control, String... styleClasses) {
         if (control instanceof Labeled labeled) {
             labeled.setText(text(name));
@@ -49,6 +51,9 @@ public record Controls(Texts texts, String feature) {
             labeled.setMinWidth(Control.USE_PREF_SIZE);
         } else {
             control.setAccessibleText(text(name));
+        }
+        if (control instanceof TextInputControl input && texts.has(feature + "." + name + ".prompt")) {
+            input.setPromptText(text(name + ".prompt"));
         }
         if (texts.has(feature + "." + name + ".tooltip")) {
             control.setTooltip(new Tooltip(text(name + ".tooltip")));
@@ -59,6 +64,19 @@ public record Controls(Texts texts, String feature) {
 
     public Button button(String name, Icon icon, Runnable action, String... styleClasses) {
         return named(name, Nodes.button(icon, "", action, styleClasses), Styles.SMALL);
+    }
+
+    public Button button(String name, Runnable action, String... styleClasses) {
+        return named(name, Nodes.button("", action, styleClasses), Styles.SMALL);
+    }
+
+    public Button iconButton(String name, Icon icon, Runnable action) {
+        return id(name, Nodes.iconButton(icon, text(name), action, Styles.SMALL));
+    }
+
+    /** Names an input and puts its label above it. */
+    public VBox field(String name, Control input, String... styleClasses) {
+        return RequestDialog.field(text(name), named(name, input, styleClasses));
     }
 
     public ToggleButton toggle(String name, BooleanProperty state) {
@@ -136,6 +154,7 @@ public record Controls(Texts texts, String feature) {
                 setId(null);
                 setText(null);
                 setGraphic(null);
+                setAccessibleText(null);
                 if (!isEmpty && item != null) {
                     render.accept(this, item);
                 }

@@ -1,21 +1,16 @@
 package io.e3fx.app.ui;
 
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
-import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
-import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import javafx.stage.Modality;
 import javafx.stage.Window;
 
@@ -28,9 +23,12 @@ public final class Dialogs {
      * Creates a modal dialog. It is resizable because on GTK a fixed-size dialog sometimes opens collapsed
      * (JDK-8198761).
      */
-    public static Dialog<ButtonType> create(Window owner) {
+    static Dialog<ButtonType> create(Window owner, String title, Node... content) {
         Dialog<ButtonType> dialog = new Dialog<>();
         dialog.setDialogPane(new FittedDialogPane());
+        dialog.setTitle(title);
+        dialog.getDialogPane().getStyleClass().add("request-dialog");
+        dialog.getDialogPane().setContent(Nodes.scrolling(Nodes.column("dialog-content", content)));
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setResizable(true);
@@ -44,33 +42,27 @@ public final class Dialogs {
         return dialog;
     }
 
+    /** Shows a dialog whose only button is Close. */
+    public static void show(Window owner, Icon icon, String title, Node... content) {
+        Dialog<ButtonType> dialog = create(owner, title, head(icon, title), Nodes.column("dialog-body", content));
+        dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
+        // A button with a uniform size would not grow with the zoom.
+        ButtonBar.setButtonUniformSize(dialog.getDialogPane().lookupButton(ButtonType.CLOSE), false);
+        dialog.show();
+    }
+
+    static Node head(Icon icon, String title) {
+        return Nodes.head(icon, Nodes.label(title, "dialog-title"));
+    }
+
     /** These controls consume Escape even when they have no edit to cancel and no popup to close. */
     private static boolean swallowsEscape(Object control) {
         return switch (control) {
             case ListView<?> _, TableView<?> _ -> true;
             case MenuButton menu -> !menu.isShowing();
-            case ChoiceBox<?> choice -> !choice.isShowing();
+
             case ComboBox<?> combo -> !combo.isShowing();
             default -> false;
         };
-    }
-
-    /** Creates the header that is shown above a dialog's content. */
-    public static HBox head(Icon icon, String title) {
-        StackPane picture = new StackPane(new IconView(icon));
-        picture.getStyleClass().add("choice-picture");
-        HBox head = new HBox(picture, Nodes.label(title, "dialog-title"));
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("choice-head");
-        return head;
-    }
-
-    /** Wraps a dialog's content so that it scrolls if the screen is too small. */
-    public static ScrollPane scrolling(Region content) {
-        ScrollPane scroll = new ScrollPane(content);
-        scroll.setFitToWidth(true);
-        scroll.setFitToHeight(true);
-        scroll.getStyleClass().addAll("edge-to-edge", "dialog-scroll");
-        return scroll;
     }
 }

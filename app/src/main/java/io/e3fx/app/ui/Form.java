@@ -4,10 +4,12 @@ import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.TextField;
 import javafx.stage.Window;
 
 /**
@@ -45,7 +47,7 @@ public final class Form extends RequestDialog {
     }
 
     public Form add(Node node) {
-        content().getChildren().add(node);
+        append(node);
         return this;
     }
 
@@ -57,6 +59,28 @@ public final class Form extends RequestDialog {
     /** Focuses Cancel, so that a single key press does not run a disruptive action. */
     public Form cautious() {
         return focusing(cancelButton());
+    }
+
+    /** Requires the action's button to be pressed: Enter elsewhere does not run it. */
+    public Form explicit() {
+        action().setDefaultButton(false);
+        return this;
+    }
+
+    /** Lets Enter in this field run the action, even a destructive one. */
+    public Form submittedBy(TextField field) {
+        field.setOnAction(_ -> send());
+        return this;
+    }
+
+    /** Shows the dialog. When it closes, passes on the input, or empty if the user cancelled. */
+    public <T> void ask(Supplier<T> input, Consumer<Optional<T>> closed) {
+        AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
+        onClosed(() -> closed.accept(result.get()));
+        submit(_ -> {
+            result.set(Optional.of(input.get()));
+            close();
+        });
     }
 
     /** Disables the action unless it is possible. The content must say why. */

@@ -16,4 +16,13 @@ public final class FormArea extends TextArea {
             }
         });
     }
+
+    /** A wrapping area for text that can be selected but not edited. */
+    public static FormArea readOnly(String text) {
+        FormArea area = new FormArea();
+        area.setText(text);
+        area.setEditable(false);
+        area.setWrapText(true);
+        return area;
+    }
 }

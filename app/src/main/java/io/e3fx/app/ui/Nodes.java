@@ -1,9 +1,10 @@
 package io.e3fx.app.ui;
 
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
+import javafx.beans.property.Property;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -11,7 +12,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -24,6 +27,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 
@@ -47,7 +51,13 @@ public final class Nodes {
     }
 
     public static Button button(Icon icon, String text, Runnable action, String... styleClasses) {
-        Button button = new Button(text, new IconView(icon));
+        Button button = button(text, action, styleClasses);
+        button.setGraphic(icon.view());
+        return button;
+    }
+
+    public static Button button(String text, Runnable action, String... styleClasses) {
+        Button button = new Button(text);
         button.setOnAction(_ -> action.run());
         button.getStyleClass().addAll(styleClasses);
         button.setMnemonicParsing(false);
@@ -89,6 +99,36 @@ public final class Nodes {
         return item;
     }
 
+    /** Keeps the control from being truncated when its row is too narrow. */
+    public static <T extends Region> T rigid(T control) {
+        control.setMinWidth(Region.USE_PREF_SIZE);
+        return control;
+    }
+
+    /** Lets the label shrink, and shows its full text in a tooltip. */
+    public static Label truncating(Label label) {
+        label.setMinWidth(0);
+        label.setTooltip(new Tooltip());
+        label.getTooltip().textProperty().bind(label.textProperty());
+        return label;
+    }
+
+    /** A borderless scroll pane that its content fills. */
+    public static ScrollPane scrolling(Node content) {
+        ScrollPane scroll = new ScrollPane(content);
+        scroll.setFitToWidth(true);
+        scroll.setFitToHeight(true);
+        scroll.getStyleClass().add("edge-to-edge");
+        return scroll;
+    }
+
+    /** The header of a dialog or card: a large icon beside its titles. */
+    public static HBox head(Icon icon, Node titles) {
+        StackPane picture = new StackPane(icon.view());
+        picture.getStyleClass().add("choice-picture");
+        return row("choice-head", picture, titles);
+    }
+
     public static HBox row(String styleClass, Node... children) {
         HBox row = new HBox(children);
         row.setAlignment(Pos.CENTER_LEFT);
@@ -112,6 +152,20 @@ public final class Nodes {
         segmented.getToggleGroup().getToggles().addAll(buttons);
         segmented.setMinWidth(Region.USE_PREF_SIZE);
         buttons[0].setSelected(true);
+        return segmented;
+    }
+
+    /** One button for each value. The selection and the property follow each other. */
+    public static <T> SegmentedButton segmented(
+            List<T> values, Property<T> selected, Function<T, ToggleButton> button) {
+        SegmentedButton segmented = segmented(values.stream().map(button).toArray(ToggleButton[]::new));
+        List<Toggle> toggles = List.copyOf(segmented.getButtons());
+        selected.subscribe(value -> toggles.get(values.indexOf(value)).setSelected(true));
+        segmented.getToggleGroup().selectedToggleProperty().subscribe(toggle -> {
+            if (toggle != null) {
+                selected.setValue(values.get(toggles.indexOf(toggle)));
+            }
+        });
         return segmented;
     }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
@@ -22,9 +21,9 @@ public final class PathField extends HBox {
     public PathField(String id, Texts texts) {
         this.texts = texts;
         typed.setId(id);
-        HBox.setHgrow(typed, Priority.ALWAYS);
+        typed.accessibleTextProperty().bind(accessibleTextProperty());
         getStyleClass().add("connect-row");
-        getChildren().add(typed);
+        getChildren().add(Nodes.grow(typed));
     }
 
     public TextField typed() {
@@ -32,10 +31,10 @@ public final class PathField extends HBox {
     }
 
     /** Adds a button that opens a system file chooser. */
-    public void addChooser(String name, Runnable choose) {
-        Button button = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose);
-        button.setMinWidth(Button.USE_PREF_SIZE);
+    public Button addChooser(String name, Runnable choose) {
+        Button button = Nodes.rigid(Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose));
         getChildren().add(button);
+        return button;
     }
 
     public void openFile(Window owner) {

@@ -32,10 +32,6 @@ public final class Poll<T> implements AutoCloseable {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean isClosed;
 
-    public Poll(Background background, Duration interval, Supplier<Retries.Call<T>> round) {
-        this(background, _ -> interval, round);
-    }
-
     /**
      * Creates an inactive poll.
      *

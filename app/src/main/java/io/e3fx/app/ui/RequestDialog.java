@@ -28,42 +28,36 @@ public abstract class RequestDialog {
 
     private final Dialog<ButtonType> dialog;
     private final Label problem = Nodes.paragraph("", "field-problem");
-    private final VBox content = new VBox();
+    private final VBox content = Nodes.column("dialog-body");
+    private final Subscriptions scope = new Subscriptions();
+    private final Node head;
     private final Button action;
     private final Node cancel;
     private boolean isDestructive;
 
-    /** A dialog with the texts {@code NAME.title} and {@code NAME.action}, and a Cancel button. */
+    /** A dialog with the texts {@code NAME.title} and {@code NAME.action}, and {@code NAME.close} or Cancel. */
     protected RequestDialog(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
         this(
                 owner,
                 icon,
                 texts.get(name + ".title", arguments),
                 texts.get(name + ".action", arguments),
-                texts.get("cancel"));
-    }
-
-    /** A dialog whose action is the default button. */
-    protected RequestDialog(Window owner, Icon icon, String title, String action, String cancel) {
-        this(owner, icon, title, new ButtonType(action, ButtonBar.ButtonData.OK_DONE), cancel);
+                texts.get(texts.has(name + ".close") ? name + ".close" : "cancel"));
     }
 
     /** The event handlers call subclass methods only after the dialog is shown. */
     @SuppressWarnings("this-escape")
-    protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, String cancelText) {
+    protected RequestDialog(Window owner, Icon icon, String title, String actionText, String cancelText) {
+        ButtonType actionType = new ButtonType(actionText, ButtonBar.ButtonData.OK_DONE);
         ButtonType cancelType = new ButtonType(cancelText, ButtonBar.ButtonData.CANCEL_CLOSE);
-        dialog = Dialogs.create(owner);
-        dialog.setTitle(title);
-
-        dialog.getDialogPane().getStyleClass().add("request-dialog");
+        head = Dialogs.head(icon, title);
+        dialog = Dialogs.create(owner, title, head, content, problem);
+        dialog.setOnHidden(_ -> scope.close());
         dialog.getDialogPane().getButtonTypes().setAll(actionType, cancelType);
         problem.setId("dialog-problem");
         Nodes.show(problem, false);
-        content.getStyleClass().add("dialog-body");
-        VBox all = new VBox(Dialogs.head(icon, title), content, problem);
-        all.getStyleClass().add("dialog-content");
-        dialog.getDialogPane().setContent(Dialogs.scrolling(all));
-        action = (Button) dialog.getDialogPane().lookupButton(actionType);
+
+        action = intercept(actionType, this::send);
         cancel = dialog.getDialogPane().lookupButton(cancelType);
         action.setId("dialog-action");
         cancel.setId("dialog-cancel");
@@ -78,10 +72,6 @@ public abstract class RequestDialog {
                 press.consume();
                 send();
             }
-        });
-        action.addEventFilter(ActionEvent.ACTION, press -> {
-            press.consume();
-            send();
         });
     }
 
@@ -148,12 +138,42 @@ public abstract class RequestDialog {
     }
 
     /** Runs the action when the dialog closes for any reason. */
-    protected final void onClosed(Runnable action) {
-        dialog.setOnHidden(_ -> action.run());
+    public final void onClosed(Runnable action) {
+        scope.add(action::run);
+    }
+
+    /** Closed with the dialog. */
+    protected final Subscriptions scope() {
+        return scope;
+    }
+
+    protected final void append(Node... parts) {
+        content.getChildren().addAll(parts);
+    }
+
+    /** Leaves the title to the window frame, for content that needs the height of a small screen. */
+    protected final void hideHead() {
+        Nodes.show(head, false);
+    }
+
+    /** Adds a button on the left, which does not close the dialog. */
+    protected final Node addButton(String text, Runnable pressed) {
+        ButtonType type = new ButtonType(text, ButtonBar.ButtonData.LEFT);
+        dialog.getDialogPane().getButtonTypes().add(type);
+        return intercept(type, pressed);
+    }
+
+    private Button intercept(ButtonType type, Runnable pressed) {
+        Button button = (Button) dialog.getDialogPane().lookupButton(type);
+        button.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            pressed.run();
+        });
+        return button;
     }
 
     /** Makes the dialog wide enough for lines of code. */
-    protected final void widen() {
+    public final void widen() {
         addStyleClass("wide");
     }
 

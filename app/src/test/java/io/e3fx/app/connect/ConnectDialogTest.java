@@ -61,7 +61,7 @@ class ConnectDialogTest {
         stage.setScene(new Scene(new StackPane(), 800, 600));
         stage.show();
         Texts texts = Texts.load();
-        prompts = SshPromptDialog.handler(() -> stage, FxExtension.mailbox(kit.clock()), texts);
+        prompts = ConnectPrompts.sshHandler(() -> stage, FxExtension.mailbox(kit.clock()), texts);
         dialog = new ConnectDialog(
                 stage,
                 new Background(executor, FxExtension.mailbox(kit.clock())),
@@ -90,7 +90,7 @@ class ConnectDialogTest {
     @Test
     void showsFailedStepInline(FxRobot robot) throws Exception {
         int port = kit.freeEndpoint().port();
-        robot.interact(() -> dialog.showAndCheck("127.0.0.1:" + port));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("127.0.0.1:" + port))));
         expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
         assertThat(robot.lookup("#check-TCP").query().getAccessibleText()).contains("failed", "127.0.0.1:" + port);
         assertThat(robot.lookup("#check-VERSION").query().getStyleClass()).contains("step-waiting");
@@ -132,8 +132,40 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
+    void returnsSshSecretBeforeClearingIt(FxRobot robot) throws Exception {
+        Future<Optional<String>> reply =
+                executor.submit(() -> prompts.ask(new SshPrompt(new SshHost("bastion"), "Password:")));
+        expect(() -> robot.lookup("#ssh-secret").tryQuery().isPresent());
+        TextField secret = robot.lookup("#ssh-secret").query();
+        robot.interact(() -> {
+            secret.setText("s3cret");
+            robot.lookup("#dialog-action").queryButton().fire();
+        });
+        assertThat(reply.get(30, TimeUnit.SECONDS)).contains("s3cret");
+        assertThat(secret.getText()).isEmpty();
+    }
+
+    @Test
+    void returnsPasswordOnceOrEmptyIfCancelled(FxRobot robot) {
+        List<Optional<String>> passwords = new ArrayList<>();
+        for (String button : List.of("#dialog-action", "#dialog-cancel")) {
+            robot.interact(() -> {
+                ConnectPrompts.askPassword(
+                        Window.getWindows().getFirst(),
+                        Connection.of(ConnectForm.of("")),
+                        Texts.load(),
+                        result ->
+                                passwords.add(result.map(filled -> filled.form().password())));
+                type(robot, "#ask-password", "s3cret");
+                robot.lookup(button).queryButton().fire();
+            });
+        }
+        assertThat(passwords).containsExactly(Optional.of("s3cret"), Optional.empty());
+    }
+
+    @Test
     void dialogGrowsWithItsFields(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.show(""));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of(""))));
         robot.clickOn("#connect-more");
         expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
         robot.clickOn("#connect-more");
@@ -142,14 +174,14 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void opensExpandedWithFocusOnFirstEmptyField(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showExpanded("http://127.0.0.1:1"));
+        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of("http://127.0.0.1:1"))));
         expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
         assertThat(robot.lookup("#connect-user").query().isFocused()).isTrue();
     }
 
     @Test
     void tabLeavesMappingField(FxRobot robot) {
-        robot.interact(() -> dialog.showExpanded(""));
+        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of(""))));
         TextArea mapping = robot.lookup("#connect-mapping").queryAs(TextArea.class);
         robot.interact(mapping::requestFocus);
         robot.push(KeyCode.TAB);
@@ -159,13 +191,13 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void showsInvalidAddressErrorInline(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showAndCheck("ftp://h"));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("ftp://h"))));
         expect(() -> robot.lookup("#dialog-problem").query().isVisible());
     }
 
     @Test
     void savesAllFieldsOnceConnectionIsNamed(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showExpanded("https://a:2379"));
+        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of("https://a:2379"))));
         robot.interact(() -> robot.lookup("#connection-save").queryButton().fire());
         assertThat(robot.lookup("#dialog-problem").query().isVisible()).isTrue();
         assertThat(saved).isEmpty();
@@ -201,7 +233,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         robot.interact(() -> {
             Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
             dialog.offer(List.of(kept), dialog::fill);
-            dialog.show("");
+            dialog.show(Connection.of(ConnectForm.of("")));
             MenuButton choice = robot.lookup("#connection-choose").queryAs(MenuButton.class);
             choice.getItems().getFirst().fire();
             assertThat(robot.lookup("#address").queryAs(TextField.class).getText())
@@ -217,7 +249,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void cancelsCheck(FxRobot robot) throws Exception {
         TestCluster silent = kit.cluster();
         silent.member("m1").freeze();
-        robot.interact(() -> dialog.showAndCheck(silent.url()));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(silent.url()))));
         expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-done"));
         robot.interact(() -> robot.lookup("#check-cancel").queryButton().fire());
         expect(() -> !robot.lookup("#dialog-action").query().isDisabled());
@@ -229,7 +261,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
         Endpoint endpoint = cluster.endpoints().getFirst();
-        robot.interact(() -> dialog.showAndCheck(endpoint.toString()));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(endpoint.toString()))));
         expect(() -> robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
         expect(() -> robot.lookup("#check-anyway").query().isVisible());
         robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());

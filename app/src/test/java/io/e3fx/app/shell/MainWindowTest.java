@@ -34,7 +34,7 @@ import java.util.logging.Logger;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.SeparatorMenuItem;
@@ -218,7 +218,7 @@ class MainWindowTest {
     void appliesPreferencesToLocalCluster(FxRobot robot) throws Exception {
         robot.interact(() -> {
             settingsStore.keepsClustersRunningProperty().set(true);
-            settingsStore.rememberSeparator(':');
+            settingsStore.separatorProperty().set(':');
             robot.lookup("#start-local").queryButton().fire();
         });
         expect(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
@@ -241,7 +241,7 @@ class MainWindowTest {
     }
 
     private static <T> void choose(FxRobot robot, String query, T value) {
-        ChoiceBox<T> choice = robot.lookup(query).query();
+        ComboBox<T> choice = robot.lookup(query).query();
         choice.setValue(value);
     }
 

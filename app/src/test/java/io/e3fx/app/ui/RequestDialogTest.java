@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.icons.Icon;
 import javafx.scene.Scene;
-import javafx.scene.control.ButtonType;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -23,7 +22,7 @@ class RequestDialogTest {
             owner.setScene(new Scene(new Pane(), 900, 600));
             owner.getScene().getStylesheets().add("data:text/css,.request-dialog{-fx-max-width:560px;}");
             owner.show();
-            RequestDialog dialog = new RequestDialog(owner, Icon.WARNING, "Title", ButtonType.OK, "Cancel") {
+            RequestDialog dialog = new RequestDialog(owner, Icon.WARNING, "Title", "OK", "Cancel") {
                 @Override
                 protected void send() {}
             };

@@ -25,7 +25,7 @@ final class OverviewView extends BorderPane {
     private final Texts texts;
     private final Label verdict = Nodes.label("", "health-verdict");
     private final Label explanation = Nodes.paragraph("", "remark");
-    private final VBox summary = new VBox(verdict, explanation);
+    private final VBox summary = Nodes.column("health-summary", verdict, explanation);
 
     OverviewView(
             HealthViewModel health,
@@ -36,9 +36,8 @@ final class OverviewView extends BorderPane {
         this.texts = texts;
         verdict.setId("health-verdict");
         verdict.setGraphic(new IconView(Icon.CHECK));
-        summary.getStyleClass().add("health-summary");
-        VBox column = new VBox(Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
-        column.getStyleClass().add("health-column");
+        VBox column = Nodes.column(
+                "health-column", Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
         ScrollPane scroll = new ScrollPane(column);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "health");

@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.health.KeyComparison.Read;
 import io.e3fx.app.cluster.health.KeyComparison.Verdict;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
@@ -30,12 +31,12 @@ final class ReplicaCard extends VBox {
     private final PageContext context;
     private final Texts texts;
     private final IconView icon = new IconView(Icon.CHECK);
-    private final Label verdict = Nodes.label("", "verdict");
+    private final Label verdict = Nodes.rigid(Nodes.label("", "verdict"));
     private final Label modRevision = Nodes.label("", "stat-value");
     private final Label storeRevision = Nodes.label("", "stat-value");
     private final Label size = Nodes.label("", "stat-value");
     private final Label note = Nodes.paragraph("", "remark");
-    private final TextArea value = new TextArea();
+    private final TextArea value = FormArea.readOnly("");
 
     ReplicaCard(String member, PageContext context) {
         this.context = context;
@@ -43,10 +44,8 @@ final class ReplicaCard extends VBox {
         getStyleClass().add("replica");
         verdict.setId("verdict-" + member);
         verdict.setGraphic(icon);
-        verdict.setMinWidth(USE_PREF_SIZE);
         value.setId("replica-" + member);
-        value.setEditable(false);
-        value.setWrapText(true);
+
         value.setAccessibleText(texts.get("replica.accessible", member));
         HBox title = new HBox(Nodes.label(member, "member-name"), Nodes.spacer(), verdict);
         title.setAlignment(Pos.CENTER_LEFT);
@@ -121,8 +120,6 @@ final class ReplicaCard extends VBox {
     }
 
     private VBox stat(String name, Label number) {
-        VBox stat = new VBox(number, Nodes.label(texts.get(name), "stat-name"));
-        HBox.setHgrow(stat, Priority.ALWAYS);
-        return stat;
+        return Nodes.grow(new VBox(number, Nodes.label(texts.get(name), "stat-name")));
     }
 }

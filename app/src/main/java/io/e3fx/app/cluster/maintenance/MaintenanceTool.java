@@ -153,7 +153,6 @@ public final class MaintenanceTool {
         file.typed()
                 .setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db")
                         .toString());
-        file.typed().setAccessibleText(ui.text("SNAPSHOT.field"));
         file.addChooser("connect.choose", () -> file.saveFile(page.host().window()));
         form.input(ui.text("SNAPSHOT.field"), file)
                 .focusing(file.typed())

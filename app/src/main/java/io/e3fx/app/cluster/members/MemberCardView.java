@@ -8,15 +8,14 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -31,7 +30,7 @@ final class MemberCardView extends VBox {
     private final IconView icon = new IconView(Icon.MORE);
     private final StackPane glyph = new StackPane(icon);
     private final Label name = Nodes.label("", "member-name");
-    private final Label role = Nodes.label("", "role");
+    private final Label role = Nodes.rigid(Nodes.label("", "role"));
     private final Label url = Nodes.label("", "member-url");
     private final Button copy;
     private final Button start;
@@ -39,7 +38,7 @@ final class MemberCardView extends VBox {
     private final Button kill;
     private final Button wipe;
     private final MemberMenu menu;
-    private final Label failure = Nodes.label("", "member-failure");
+    private final Label failure = Nodes.truncating(Nodes.label("", "member-failure"));
     private final FaultBadge faults;
 
     MemberCardView(
@@ -59,22 +58,9 @@ final class MemberCardView extends VBox {
         glyph.getStyleClass().add("member-glyph");
         copy = Nodes.iconButton(
                 Icon.COPY, texts.get("member.copy", memberName), () -> copyUrl.accept(url.getText()), Styles.SMALL);
-        start = Nodes.iconButton(
-                Icon.START,
-                texts.get("member.start", memberName),
-                () -> run.accept(MemberCommand.START, memberName),
-                Styles.SMALL);
-        stop = Nodes.iconButton(
-                Icon.STOP,
-                texts.get("member.stop", memberName),
-                () -> run.accept(MemberCommand.STOP, memberName),
-                Styles.SMALL);
-        kill = Nodes.iconButton(
-                Icon.KILL,
-                texts.get("member.kill", memberName),
-                () -> run.accept(MemberCommand.KILL, memberName),
-                Styles.SMALL,
-                Styles.DANGER);
+        start = button(MemberCommand.START, Icon.START, run);
+        stop = button(MemberCommand.STOP, Icon.STOP, run);
+        kill = button(MemberCommand.KILL, Icon.KILL, run, Styles.DANGER);
         wipe = Nodes.button(
                 Icon.REFRESH,
                 texts.get("member.WIPE"),
@@ -84,26 +70,14 @@ final class MemberCardView extends VBox {
         wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
         wipe.setId("wipe-" + memberName);
         failure.setWrapText(true);
-        Tooltip whole = new Tooltip();
-        whole.textProperty().bind(failure.textProperty());
-        failure.setTooltip(whole);
+
         failure.setId("failure-" + memberName);
-        start.setId("start-" + memberName);
-        stop.setId("stop-" + memberName);
-        kill.setId("kill-" + memberName);
+
         List.of(stop, kill).forEach(Nodes::ignoreDoubleClicks);
-        role.setMinWidth(USE_PREF_SIZE);
-        HBox title = new HBox(name, role, Nodes.spacer(), start, stop, kill);
-        title.setAlignment(Pos.CENTER_LEFT);
-        title.getStyleClass().add("member-title");
-        HBox address = new HBox(url, copy, Nodes.spacer(), menu);
-        address.setAlignment(Pos.CENTER_LEFT);
-        address.getStyleClass().add("member-address");
-        VBox words = new VBox(title, address);
-        HBox.setHgrow(words, Priority.ALWAYS);
-        HBox head = new HBox(glyph, words);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("member-head");
+        HBox title = Nodes.row("member-title", name, role, Nodes.spacer(), start, stop, kill);
+        HBox address = Nodes.row("member-address", url, copy, Nodes.spacer(), menu);
+        VBox words = Nodes.grow(new VBox(title, address));
+        HBox head = Nodes.row("member-head", glyph, words);
 
         faults = new FaultBadge(
                 _ -> {
@@ -162,5 +136,15 @@ final class MemberCardView extends VBox {
             menu.requestFocus();
         }
         button.setDisable(!isEnabled);
+    }
+
+    private Button button(
+            MemberCommand command, Icon picture, BiConsumer<MemberCommand, String> run, String... styles) {
+        String id = command.name().toLowerCase(Locale.ROOT);
+        String title = texts.get("member." + id, memberName);
+        Button button = Nodes.iconButton(picture, title, () -> run.accept(command, memberName), styles);
+        button.getStyleClass().add(Styles.SMALL);
+        button.setId(id + "-" + memberName);
+        return button;
     }
 }

@@ -61,9 +61,9 @@ final class MemberMenu extends MenuButton {
         String note = texts.get("member." + command + ".remark");
         VBox words = new VBox(Nodes.label(title, "member-command"), Nodes.label(note, "remark"));
         words.setAccessibleText(title + ". " + note);
-        MenuItem item = new MenuItem("", words);
+        MenuItem item = Nodes.menuItem("", () -> run.accept(command, member));
+        item.setGraphic(words);
         item.setId(command + "-" + member);
-        item.setOnAction(_ -> run.accept(command, member));
         return item;
     }
 }

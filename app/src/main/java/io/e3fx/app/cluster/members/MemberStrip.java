@@ -148,8 +148,6 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     }
 
     private static Label fact() {
-        Label fact = Nodes.label("", "fact");
-        fact.setMinWidth(USE_PREF_SIZE);
-        return fact;
+        return Nodes.rigid(Nodes.label("", "fact"));
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.timeline;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,19 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
-import org.jspecify.annotations.Nullable;
 
 /** The Timeline section: the chart, its range, the switch of the write probe, and the list of events. */
 final class TimelineView extends BorderPane {
@@ -34,7 +34,7 @@ final class TimelineView extends BorderPane {
     private final FailureMessages problems;
     private final ObservableValue<Boolean> readOnly;
     private final TimelineChart chart;
-    private final ListView<TimelineEvent> events = new ListView<>();
+    private final ListView<TimelineEvent> events;
     private final CheckBox probe = new CheckBox();
     private final Label status = Nodes.label("", "remark");
     private Subscription updates = Subscription.EMPTY;
@@ -51,44 +51,27 @@ final class TimelineView extends BorderPane {
         ScrollPane scroll = new ScrollPane(chart);
         scroll.setFitToWidth(true);
         scroll.setFitToHeight(true);
-        setTop(header());
+        Controls ui = new Controls(texts.texts(), "timeline");
+        events = ui.list("events", this::draw);
+        setTop(header(ui));
         setCenter(scroll);
         setRight(eventList());
         chart.onScreenProperty().subscribe(this::follow);
     }
 
-    private HBox header() {
-        HBox ranges = new HBox();
-        for (Duration range : RANGES) {
-            ToggleButton button = new ToggleButton(texts.get("range", range.toMinutes()));
-            button.setId("timeline-range-" + range.toMinutes());
-            button.setMinWidth(USE_PREF_SIZE);
-            button.getStyleClass()
-                    .addAll(
-                            Styles.SMALL,
-                            range.equals(RANGES.getFirst())
-                                    ? Styles.LEFT_PILL
-                                    : range.equals(RANGES.getLast()) ? Styles.RIGHT_PILL : Styles.CENTER_PILL);
-            button.setOnAction(_ -> {
-                button.setSelected(true);
-                chart.rangeProperty().set(range);
-            });
-            chart.rangeProperty().subscribe(shown -> button.setSelected(shown.equals(range)));
-            ranges.getChildren().add(button);
-        }
-        probe.setId("timeline-probe");
-        probe.setText(texts.get("probe"));
-        probe.setMinWidth(USE_PREF_SIZE);
-        probe.setTooltip(new Tooltip(texts.get("probe.help")));
-        probe.setAccessibleHelp(texts.get("probe.help"));
-        probe.setOnAction(_ -> {
+    private HBox header(Controls ui) {
+        Node ranges = Nodes.segmented(RANGES, chart.rangeProperty(), range -> {
+            ToggleButton button = new ToggleButton(ui.text("range", range.toMinutes()));
+            button.getStyleClass().add(Styles.SMALL);
+            return ui.id("range-" + range.toMinutes(), button);
+        });
+        ui.named("probe", probe).setOnAction(_ -> {
             model.probingProperty().set(probe.isSelected());
             update();
         });
         status.setId("timeline-status");
         status.setWrapText(true);
-        Label legend = Nodes.label(texts.get("legend"), "remark");
-        legend.setMinWidth(USE_PREF_SIZE);
+        Label legend = Nodes.rigid(Nodes.label(texts.get("legend"), "remark"));
         HBox header = new HBox(ranges, probe, status, Nodes.spacer(), legend);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().addAll("tool-head", "timeline-head");
@@ -96,20 +79,17 @@ final class TimelineView extends BorderPane {
     }
 
     private VBox eventList() {
-        events.setId("timeline-events");
-        events.setAccessibleText(texts.get("events"));
+
         events.setPlaceholder(Nodes.label(texts.get("events.none"), "remark"));
         events.getStyleClass().add("edge-to-edge");
-        events.setCellFactory(_ -> new EventCell());
+
         events.getSelectionModel().selectedItemProperty().subscribe((_, event) -> {
             if (event != null && !isUpdating) {
                 mark(event.at());
             }
         });
         VBox.setVgrow(events, Priority.ALWAYS);
-        VBox box = new VBox(Nodes.label(texts.get("events"), "section-title"), events);
-        box.getStyleClass().add("timeline-events");
-        return box;
+        return Nodes.column("timeline-events", Nodes.label(texts.get("events"), "section-title"), events);
     }
 
     /** Moves the cursor to the given time, and widens the time range if necessary to include it. */
@@ -159,25 +139,14 @@ final class TimelineView extends BorderPane {
         }
     }
 
-    private final class EventCell extends ListCell<TimelineEvent> {
-
-        private final Label time = Nodes.label("", "remark");
-
-        EventCell() {
-            time.setMinWidth(USE_PREF_SIZE);
-            setWrapText(true);
-            setPrefWidth(0);
-        }
-
-        @Override
-        protected void updateItem(@Nullable TimelineEvent event, boolean isEmpty) {
-            super.updateItem(event, isEmpty);
-            time.setText(event == null ? "" : TimelineTexts.interval(event));
-            setGraphic(event == null ? null : time);
-            setText(event == null ? null : texts.event(event));
-            setAccessibleText(event == null ? null : time.getText() + " " + getText());
-            Nodes.style(this, "gap", event instanceof TimelineEvent.WriteGap);
-            Nodes.style(this, "election", event instanceof TimelineEvent.Elected);
-        }
+    private void draw(Labeled cell, TimelineEvent event) {
+        String time = TimelineTexts.interval(event);
+        cell.setWrapText(true);
+        cell.setPrefWidth(0);
+        cell.setGraphic(Nodes.rigid(Nodes.label(time, "remark")));
+        cell.setText(texts.event(event));
+        cell.setAccessibleText(time + " " + cell.getText());
+        Nodes.style(cell, "gap", event instanceof TimelineEvent.WriteGap);
+        Nodes.style(cell, "election", event instanceof TimelineEvent.Elected);
     }
 }

@@ -44,31 +44,20 @@ public final class OpenSnapshotDialog extends RequestDialog {
      */
     public OpenSnapshotDialog(
             Window owner, char separator, Background background, Texts texts, Consumer<SnapshotSession> show) {
-        super(
-                owner,
-                Icon.DIRECTORY_OPEN,
-                texts.get("snapshot.open.title"),
-                texts.get("snapshot.open.action"),
-                texts.get("cancel"));
+        super(owner, Icon.DIRECTORY_OPEN, texts, "snapshot.open");
         this.separator = separator;
         this.background = background;
         this.ticking = new Ticker(background.scheduler(), TICK, this::showProgress);
         this.texts = texts;
         this.show = show;
         path = new PathField("snapshot-path", texts);
-        path.typed().setAccessibleText(texts.get("snapshot.open.path"));
         path.addChooser("snapshot.open.file", () -> path.openFile(owner));
         path.addChooser("snapshot.open.directory", () -> path.openFolder(owner));
         progress.setId("snapshot-progress");
         progress.setMaxWidth(Double.MAX_VALUE);
         progress.setAccessibleText(texts.get("snapshot.open.progress"));
         progress.setVisible(false);
-        content()
-                .getChildren()
-                .addAll(
-                        message(texts.get("snapshot.open.sentence")),
-                        field(texts.get("snapshot.open.path"), path),
-                        progress);
+        append(message(texts.get("snapshot.open.sentence")), field(texts.get("snapshot.open.path"), path), progress);
         widen();
         onClosed(() -> {
             ticking.stop();
@@ -134,10 +123,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
         progress.setVisible(isBusy);
         path.setDisable(isBusy);
         action().setDisable(isBusy);
-        if (isBusy) {
-            ticking.play();
-        } else {
-            ticking.stop();
+        ticking.setPlaying(isBusy);
+        if (!isBusy) {
             path.typed().requestFocus();
         }
     }

@@ -15,7 +15,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
@@ -35,9 +34,8 @@ public final class SnapshotStrip extends HBox {
                         snapshot.keyCount()),
                 "remark");
         facts.setId("snapshot-facts");
-        VBox words = new VBox(file, facts);
+        VBox words = Nodes.grow(new VBox(file, facts));
         words.setMinWidth(0);
-        HBox.setHgrow(words, Priority.ALWAYS);
         Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
         restore.getStyleClass().add(Styles.ACCENT);
         getChildren()

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -33,8 +34,8 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final Optional<RecentHistoryPane> history;
     private final ConnectionSettings access;
     private final MenuButton copyAs;
-    private final VBox properties = new VBox();
-    private final VBox content = new VBox();
+    private final VBox properties = Nodes.column("details-properties");
+    private final VBox content = Nodes.column("details-content");
     private final Subscriptions subscriptions = new Subscriptions();
     private boolean isPast;
     private Optional<KeyNode> shown = Optional.empty();
@@ -59,16 +60,13 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         this.ttl = ttl;
         this.history = history;
         this.access = access;
-        copyAs = new MenuButton(texts.get("menu.copyAs"));
+        copyAs = new Controls(texts, "menu").named("copyAs", new MenuButton(), Styles.SMALL);
         copyAs.setId("copy-as");
         copyAs.getItems().setAll(copyItems);
-        copyAs.getStyleClass().add(Styles.SMALL);
-        copyAs.setMinWidth(USE_PREF_SIZE);
+
         HBox head = new HBox(Nodes.label(texts.get("details.title"), "section-title"), Nodes.spacer(), copyAs);
         head.setAlignment(Pos.CENTER_LEFT);
         getStyleClass().addAll("details", "edge-to-edge");
-        properties.getStyleClass().add("details-properties");
-        content.getStyleClass().add("details-content");
         content.getChildren().addAll(head, properties);
         setContent(content);
         setFitToWidth(true);
@@ -102,7 +100,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         properties.getChildren().clear();
         node.ifPresentOrElse(
                 this::addProperties,
-                () -> properties.getChildren().add(wrapping(texts.get("details.nothing"), "remark")));
+                () -> properties.getChildren().add(Nodes.paragraph(texts.get("details.nothing"), "remark")));
 
         // A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =
@@ -133,15 +131,15 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     private void addProperties(KeyNode node) {
         String name = node.key().toString();
-        Label key = wrapping(
+        Label key = Nodes.paragraph(
                 name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name, "command-text");
         key.setId("exact-key");
-        VBox named = new VBox(
+        VBox named = Nodes.column(
+                "exact-key",
                 Nodes.label(
                         texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"),
                         "property-name"),
                 key);
-        named.getStyleClass().add("exact-key");
         properties.getChildren().add(named);
         if (node.createRevision() > 0) {
             property("details.modifiedIndex", "modified-index", Texts.number(node.modRevision()));
@@ -158,13 +156,6 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         } else if (isPast && node instanceof KeyEntry leased) {
             property("details.lease", "past-lease", Lease.name(leased.lease()));
         }
-    }
-
-    private static Label wrapping(String text, String styleClass) {
-        Label label = Nodes.label(text, styleClass);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
     }
 
     private void property(String name, String id, String value) {

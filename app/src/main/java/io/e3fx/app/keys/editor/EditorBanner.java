@@ -91,7 +91,7 @@ final class EditorBanner {
                     Banner.Tone.WARNING,
                     texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
                     texts.get("banner.changedAgain.sentence"),
-                    small(texts.get("banner.mergeAnew"), pages::merge));
+                    small("banner.mergeAnew", pages::merge));
         } else {
             banner.hide();
         }
@@ -111,16 +111,8 @@ final class EditorBanner {
                         Banner.Tone.INFO,
                         texts.get("banner.saveConfirmed.title"),
                         texts.get("banner.saveConfirmed.sentence", index));
-            case TOO_MANY_DRAFTS ->
-                banner.display(
-                        Banner.Tone.WARNING,
-                        texts.get("banner.tooManyDrafts.title"),
-                        texts.get("banner.tooManyDrafts.sentence"));
-            case DRAFT_ELSEWHERE ->
-                banner.display(
-                        Banner.Tone.WARNING,
-                        texts.get("banner.draftElsewhere.title"),
-                        texts.get("banner.draftElsewhere.sentence"));
+            case TOO_MANY_DRAFTS -> display(Banner.Tone.WARNING, "tooManyDrafts");
+            case DRAFT_ELSEWHERE -> display(Banner.Tone.WARNING, "draftElsewhere");
         }
     }
 
@@ -139,14 +131,14 @@ final class EditorBanner {
                         texts.get(
                                 "banner.upToDate.typed",
                                 Texts.number(changed.node().modRevision())),
-                        small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
+                        small("banner.done", model::takeTheirs, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());
             case Theirs.Same _ -> showNote(editing.note());
         }
     }
 
     private void showWarning(ValueWarning warning) {
-        Node saveAnyway = saving(small(texts.get("banner.saveAnyway"), model::saveAnyway));
+        Node saveAnyway = saving(small("banner.saveAnyway", model::saveAnyway));
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
                 banner.display(
@@ -180,8 +172,8 @@ final class EditorBanner {
                 changeSource
                         .map(words -> texts.get("banner.ownRemoved.sentence", words))
                         .orElseGet(() -> texts.get("banner.removed.sentence")),
-                saving(small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT)),
-                small(texts.get("banner.discard"), model::revert));
+                saving(small("banner.createAgain", model::recreate, Styles.ACCENT)),
+                small("banner.discard", model::revert));
     }
 
     private void showChanged(EditState.Editing editing, KeyNode now) {
@@ -194,12 +186,10 @@ final class EditorBanner {
                 changeSource
                         .map(words -> ownChangeMessage(editing, now, words))
                         .orElseGet(() -> texts.get(what + ".sentence")),
-                small(texts.get("banner.showTheirs"), pages::showTheirChange),
+                small("banner.showTheirs", pages::showTheirChange),
                 mergeButton(editing, now),
-                small(texts.get("banner.keepMine"), model::keepMine),
-                small(
-                        texts.get(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs"),
-                        model::takeTheirs));
+                small("banner.keepMine", model::keepMine),
+                small(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
     }
 
     private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {
@@ -229,45 +219,35 @@ final class EditorBanner {
                         Banner.Tone.DANGER,
                         texts.get("banner.conflict.unread.title"),
                         texts.get("banner.conflict.sentence"),
-                        small(texts.get("retry"), model::reload));
+                        small("retry", model::reload));
             case Note.Renewed _ ->
-                banner.display(
-                        Banner.Tone.WARNING,
-                        texts.get("banner.renewed.title"),
-                        texts.get("banner.renewed.sentence"),
-                        saving(small(texts.get("editor.save"), model::save, Styles.ACCENT)));
+                display(Banner.Tone.WARNING, "renewed", saving(small("editor.save", model::save, Styles.ACCENT)));
             case Note.Failed failed -> showFailure(failureMessages.apply(failed.failure()));
             case Note.GuardFailed(var text) -> showFailure(text.in(texts));
-            case Note.Unknown _ ->
-                banner.display(
-                        Banner.Tone.WARNING,
-                        texts.get("banner.unknown.title"),
-                        texts.get("banner.unknown.sentence"),
-                        small(texts.get("banner.readAgain"), model::reload));
+            case Note.Unknown _ -> display(Banner.Tone.WARNING, "unknown", small("banner.readAgain", model::reload));
         }
     }
 
     private void showFailure(String reason) {
         banner.display(
-                Banner.Tone.DANGER,
-                texts.get("banner.failed.title"),
-                reason,
-                saving(small(texts.get("retry"), model::save)));
+                Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, saving(small("retry", model::save)));
     }
 
     private Node mergeButton(EditState.Editing editing, KeyNode theirs) {
-        Node button = small(texts.get("banner.merge"), pages::merge, Styles.ACCENT);
+        Node button = small("banner.merge", pages::merge, Styles.ACCENT);
         button.setId("merge");
         Nodes.show(button, EditorPages.canMerge(editing.base(), editing.draft(), theirs));
         return button;
     }
 
-    private static Node small(String text, Runnable action, String... styleClasses) {
-        Button button = new Button(text);
-        button.setMnemonicParsing(false);
-        button.getStyleClass().add(Styles.SMALL);
+    private Node small(String name, Runnable action, String... styleClasses) {
+        Button button = Nodes.button(texts.get(name), action, Styles.SMALL);
         button.getStyleClass().addAll(styleClasses);
-        button.setOnAction(_ -> action.run());
         return button;
+    }
+
+    private void display(Banner.Tone tone, String name, Node... buttons) {
+        banner.display(
+                tone, texts.get("banner." + name + ".title"), texts.get("banner." + name + ".sentence"), buttons);
     }
 }

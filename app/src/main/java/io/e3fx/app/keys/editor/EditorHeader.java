@@ -2,12 +2,12 @@ package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Breadcrumb;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.BooleanExpression;
@@ -54,10 +54,7 @@ final class EditorHeader extends HBox {
         save = Nodes.button(Icon.SAVE, texts.get("editor.save"), model::save, Styles.ACCENT);
         revert = Nodes.button(Icon.REVERT, texts.get("editor.revert"), model::revert);
         delete = Nodes.iconButton(Icon.DELETE, texts.get("editor.delete"), this::delete, Styles.DANGER);
-        compare.setText(texts.get("editor.compare"));
-        compare.setGraphic(new IconView(Icon.HISTORY));
-        compare.setMnemonicParsing(false);
-        compare.setTooltip(new Tooltip(texts.get("editor.compare.tooltip")));
+        new Controls(texts, "editor").named("compare", compare).setGraphic(Icon.HISTORY.view());
         compare.setOnAction(_ -> pages.toggleDraftChange());
         edit.setId("edit");
         save.setId("save");

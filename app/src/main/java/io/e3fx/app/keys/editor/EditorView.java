@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -67,8 +68,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         footer = new EditorFooter(texts);
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values);
-        Button back = Nodes.button(Icon.EDIT, texts.get("compare.back"), this::back, Styles.SMALL);
-        back.setId("compare-back");
+        Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
         comparison = new ComparisonView(values.background(), texts, back);
         merge = new MergeView(values.background(), texts, pages::useMerged, this::back);
         comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
@@ -82,8 +82,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         setBottom(footer);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
-        subscriptions.add(model.stateProperty().subscribe(_ -> show()));
-        subscriptions.add(pages.pageProperty().subscribe(_ -> show()));
+        subscriptions.onChange(this::show, model.stateProperty(), pages.pageProperty());
         subscriptions.watch(
                 model.stateProperty(), new TypeAhead(value, values.background().mailbox())::follow);
         subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));

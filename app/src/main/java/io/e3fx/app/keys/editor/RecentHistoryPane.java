@@ -96,9 +96,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         Label name = Nodes.paragraph(
                 texts.get("details.history.version", version.version(), version.modRevision()), "property-name");
         Label value = Nodes.label(preview(version.value().orElse(Bytes.EMPTY)), "command-text", "value-preview");
-        VBox row = new VBox(name, value);
-        row.getStyleClass().add("recent-version");
-        return row;
+        return Nodes.column("recent-version", name, value);
     }
 
     private String preview(Bytes value) {

@@ -6,6 +6,7 @@ import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -56,12 +57,12 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private final Label expires = Nodes.label("", "property-value");
     private final ProgressBar timeBar = new ProgressBar();
     private final HBox expiresRow;
-    private final TextField typed = new TextField();
+    private final TextField typed;
     private final CheckBox quiet = new CheckBox();
     private final FlowPane steps = new FlowPane();
     private final Button set;
     private final Button remove;
-    private final Label problem = Nodes.paragraph("", "field-problem");
+    private final Label problem;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<LeaseRow> leaseRow = Optional.empty();
@@ -86,39 +87,26 @@ public final class TtlPane extends VBox implements AutoCloseable {
         timeBar.getStyleClass().add("small");
         expiresRow = new PropertyLine(texts.get("details.expires"), expires);
         for (Duration step : STEPS) {
-            Button button = new Button(texts.get("ttl.more", Durations.text(step)));
+            Button button = Nodes.button(
+                    texts.get("ttl.more", Durations.text(step)), () -> model.extend(step, notice()), Styles.SMALL);
             button.setId("ttl-more-" + step.toSeconds());
-            button.getStyleClass().add(Styles.SMALL);
             button.setTooltip(new Tooltip(texts.get("ttl.more.tooltip", Durations.text(step))));
-            button.setOnAction(_ -> model.extend(step, notice()));
             steps.getChildren().add(button);
         }
         steps.getStyleClass().add("ttl-steps");
-        set = new Button(texts.get("ttl.set"));
-        set.setId("ttl-set");
-        set.getStyleClass().add(Styles.SMALL);
-        set.setOnAction(_ -> setTyped());
-        remove = Nodes.button(Icon.CLOSE, texts.get("ttl.remove"), model::remove, Styles.SMALL);
-        remove.setId("ttl-remove");
-        typed.setId("ttl-typed");
-        typed.setPromptText(texts.get("ttl.prompt"));
-        typed.setAccessibleText(texts.get("ttl.typed.accessible"));
+        Controls ui = new Controls(texts, "ttl");
+        set = ui.button("set", this::setTyped);
+        remove = ui.button("remove", Icon.CLOSE, model::remove);
+        typed = ui.input("typed", ui.text("prompt"));
         typed.setPrefColumnCount(8);
-        typed.setOnKeyPressed(press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                setTyped();
-                press.consume();
-            }
-        });
+        Nodes.onKey(typed, KeyCode.ENTER, this::setTyped);
         HBox.setHgrow(typed, Priority.ALWAYS);
-        set.setMinWidth(USE_PREF_SIZE);
+
         HBox typing = new HBox(typed, set);
         typing.getStyleClass().add("ttl-steps");
-        quiet.setText(texts.get("ttl.quiet"));
-        quiet.setId("ttl-quiet");
+        ui.named("quiet", quiet).setMinWidth(USE_COMPUTED_SIZE);
         quiet.setWrapText(true);
-        quiet.setTooltip(new Tooltip(texts.get("ttl.quiet.tooltip")));
-        problem.setId("ttl-problem");
+        problem = ui.label("problem", "field-problem");
         getChildren()
                 .addAll(
                         new PropertyLine(texts.get("details.ttl"), timeLeft),
@@ -235,7 +223,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             return;
         }
         TtlText.parse(typed.getText())
-                .ifPresentOrElse(time -> model.set(time, notice()), () -> showError(texts.get("ttl.wrong")));
+                .ifPresentOrElse(time -> model.set(time, notice()), () -> problem.setText(texts.get("ttl.wrong")));
     }
 
     private Notice notice() {
@@ -247,7 +235,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         set.setDisable(isWaiting || typed.isDisable());
         remove.setDisable(set.isDisable());
         steps.setDisable(set.isDisable());
-        showError(
+        problem.setText(
                 switch (outcome) {
                     case Outcome.Ok _, Outcome.Waiting _ -> "";
                     case Outcome.LostBytes _ -> texts.get("ttl.lost");
@@ -263,10 +251,5 @@ public final class TtlPane extends VBox implements AutoCloseable {
             case WriteOutcome.Rejected(EtcdException reason) -> failureMessages.apply(reason);
             case WriteOutcome.Unknown(EtcdException reason) -> failureMessages.apply(reason);
         };
-    }
-
-    private void showError(String message) {
-        problem.setText(message);
-        Nodes.show(problem, !message.isEmpty());
     }
 }

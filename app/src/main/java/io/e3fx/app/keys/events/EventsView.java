@@ -41,7 +41,7 @@ final class EventsView extends BorderPane {
     private final ComparisonView comparison;
     private final Label place = Nodes.label("", "section-title");
     private final Label past = Nodes.label("", "footer-text");
-    private final Button further = new Button();
+    private final Button further = Nodes.rigid(new Button());
 
     /** Creates the view, with the given buttons in its toolbar. */
     EventsView(Page page, EventsViewModel model, Node... buttons) {
@@ -61,13 +61,8 @@ final class EventsView extends BorderPane {
         Label hint = Nodes.shownWhen(
                 Nodes.paragraph(ui.text("hint"), "remark", "footer-text"),
                 comparison.visibleProperty().not());
-        for (Label label : List.of(place, past)) {
-            label.setMinWidth(0);
-            label.setTooltip(new Tooltip());
-            label.getTooltip().textProperty().bind(label.textProperty());
-        }
+        List.of(place, past).forEach(Nodes::truncating);
         further.setTooltip(new Tooltip(texts.get("past.further.tooltip")));
-        further.setMinWidth(USE_PREF_SIZE);
         further.setOnAction(_ -> {
             table.requestFocus();
             model.searchFurther();

@@ -7,7 +7,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
@@ -38,9 +37,8 @@ final class DifferencesDialog extends RequestDialog {
     private final boolean isReadOnly;
     private final BiConsumer<String, Plan> start;
     private final TextField directory = new TextField();
-    private final CheckBox both = new CheckBox();
+    private final CheckBox both;
     private final Label warnings = message("");
-    private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the dialog.
@@ -62,25 +60,21 @@ final class DifferencesDialog extends RequestDialog {
         this.start = start;
         isReadOnly = page.cluster().session().isSnapshot();
         model = new DifferencesViewModel(context.background());
-        ComparisonView comparison = new ComparisonView(context.background(), texts);
-        DifferencesView view = new DifferencesView(model, texts, comparison);
+        ComparisonView comparison = Nodes.grow(new ComparisonView(context.background(), texts));
+        DifferencesView view = Nodes.grow(new DifferencesView(model, texts, comparison));
         directory.setId("differences-directory");
         directory.setText(page.cluster().selectedDirectory().toString());
-        both.setId("differences-both");
-        both.setText(texts.get("differences.both"));
-        both.setSelected(scope == Scope.BOTH);
+        both = page.controls("differences").checkBox("both", scope == Scope.BOTH);
         HBox fields = new HBox(side.fields().toArray(Node[]::new));
         fields.getStyleClass().add("differences-fields");
-        content().getChildren().add(fields);
+        append(fields);
         if (!side.isFixed()) {
             fields.getChildren().add(field(texts.get(side.name() + ".here"), directory));
-            content().getChildren().add(both);
+            append(both);
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);
-        VBox.setVgrow(view, Priority.ALWAYS);
-        VBox.setVgrow(comparison, Priority.ALWAYS);
-        content().getChildren().addAll(view, warnings);
+        append(view, warnings);
         if (isReadOnly) {
             view.hideSelection();
         }
@@ -91,13 +85,11 @@ final class DifferencesDialog extends RequestDialog {
         side.onChange(model::reset);
         directory.textProperty().subscribe((_, _) -> model.reset());
         both.selectedProperty().subscribe((_, _) -> model.reset());
-        subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
-        subscriptions.add(model.selectedProperty().subscribe(_ -> showAction()));
+        onClosed(view::close);
+        scope().add(model.stateProperty().subscribe(state -> show(state)));
+        scope().add(model.selectedProperty().subscribe(_ -> showAction()));
         addStyleClass("differences-dialog");
-        onClosed(() -> {
-            subscriptions.close();
-            view.close();
-        });
+
         if (side.isFixed()) {
             send();
         }

@@ -9,7 +9,6 @@ import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -39,7 +38,6 @@ final class ExportDialog extends RequestDialog {
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
     private final TextArea beginning = new FormArea();
-    private final Subscriptions subscriptions = new Subscriptions();
     private Optional<Path> replaced = Optional.empty();
 
     /** Starts reading the given keys and directories, which must not overlap. */
@@ -50,39 +48,32 @@ final class ExportDialog extends RequestDialog {
         this.context = context;
         this.texts = context.texts();
         this.name = name(paths);
-        format = new Controls(texts, "export").choice("format", List.of(FileFormat.values()));
+        Controls ui = new Controls(texts, "export");
+        format = ui.choice("format", List.of(FileFormat.values()));
         format.valueProperty().bindBidirectional(model.formatProperty());
         place = new PathField("export-place", texts);
         place.addChooser("connect.choose", this::choose);
         losses = new LossesView(texts);
-        summary.setId("export-summary");
-        beginning.setId("export-beginning");
+
         beginning.setEditable(false);
         beginning.setPrefRowCount(10);
-        beginning.getStyleClass().add("code-input");
-        content()
-                .getChildren()
-                .addAll(
-                        Nodes.label(
-                                paths.size() == 1
-                                        ? paths.getFirst().toString()
-                                        : texts.get("export.several", paths.size()),
-                                "dialog-path"),
-                        field(texts.get("export.format"), format),
-                        summary,
-                        losses,
-                        field(texts.get("export.beginning"), beginning),
-                        field(texts.get("export.place"), place));
-        place.typed().setAccessibleText(texts.get("export.place"));
-        subscriptions.add(format.valueProperty().subscribe(this::propose));
-        subscriptions.add(place.typed().textProperty().subscribe(_ -> setActionText("export.action")));
-        subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
+
+        append(
+                Nodes.label(
+                        paths.size() == 1 ? paths.getFirst().toString() : texts.get("export.several", paths.size()),
+                        "dialog-path"),
+                field(texts.get("export.format"), format),
+                ui.id("summary", summary),
+                losses,
+                ui.field("beginning", beginning, "code-input"),
+                field(texts.get("export.place"), place));
+        onClosed(model::close);
+        scope().add(format.valueProperty().subscribe(this::propose));
+        scope().add(place.typed().textProperty().subscribe(_ -> setActionText("export.action")));
+        scope().add(model.stateProperty().subscribe(state -> show(state)));
         content().getStyleClass().add("exchange");
         widen();
-        onClosed(() -> {
-            subscriptions.close();
-            model.close();
-        });
+
         model.read(paths);
     }
 

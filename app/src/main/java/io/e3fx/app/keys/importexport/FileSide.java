@@ -35,7 +35,6 @@ final class FileSide implements ComparisonSide {
     public List<Node> fields() {
         Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
         VBox field = RequestDialog.field(texts.get("import.file"), place);
-        place.typed().setAccessibleText(texts.get("import.file"));
         field.getChildren().add(kinds);
         return List.of(field);
     }

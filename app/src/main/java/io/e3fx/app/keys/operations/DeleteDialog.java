@@ -62,7 +62,7 @@ final class DeleteDialog extends RequestDialog {
         markDestructive();
 
         message.setId("delete-sentence");
-        content().getChildren().addAll(paths(nodes.stream().map(KeyNode::key).toList(), context.texts()), message);
+        append(paths(nodes.stream().map(KeyNode::key).toList(), context.texts()), message);
         onClosed(counting::cancel);
         if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
             count();

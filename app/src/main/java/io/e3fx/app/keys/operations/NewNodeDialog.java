@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.operations;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
@@ -24,11 +24,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
@@ -92,26 +90,25 @@ public final class NewNodeDialog extends RequestDialog {
         this.context = context;
         this.onCreated = onCreated;
         boolean isInOrder = kind == Kind.IN_ORDER;
+        Controls ui = new Controls(context.texts(), "new");
         path.setId("new-path");
         path.setText(isInOrder ? place.directory().toString() : place.text());
         path.setPrefColumnCount(36);
         path.focusedProperty()
                 .subscribe(isFocused -> context.background().mailbox().post(path::end));
-        value.setId("new-value");
+
         value.setPrefRowCount(6);
-        value.getStyleClass().add("code-input");
-        ttl.setId("new-ttl");
-        ttl.setPromptText(text("new.ttl.prompt"));
-        content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
+
+        append(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
         if (isInOrder || mayLackSlash) {
-            Label note = Nodes.paragraph(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
-            content().getChildren().add(note);
+            append(message(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark")));
         }
         if (kind != Kind.DIRECTORY) {
-            content().getChildren().add(valueField());
+            Button fromFile = ui.id("from-file", ui.button("fromFile", Icon.SAVE, this::chooseFile));
+            append(Nodes.column("field", ui.field("value", value, "code-input"), new HBox(Nodes.spacer(), fromFile)));
         }
-        content().getChildren().add(field(text("new.ttl"), ttl));
+        append(ui.field("ttl", ttl));
     }
 
     @Override
@@ -168,14 +165,6 @@ public final class NewNodeDialog extends RequestDialog {
             return Optional.of(new Ttl.OnLease(lease.get()));
         }
         return typed.isEmpty() ? Optional.of(Ttl.NONE) : TtlText.parse(typed).map(Ttl::of);
-    }
-
-    private VBox valueField() {
-        VBox field = field(text("new.value"), value);
-        Button fromFile = Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
-        fromFile.setId("new-from-file");
-        field.getChildren().add(new HBox(Nodes.spacer(), fromFile));
-        return field;
     }
 
     private void chooseFile() {

@@ -93,7 +93,7 @@ final class TransferDialog extends RequestDialog {
     private final Consumer<Plan> start;
     private final PageContext context;
     private final TextField place = new TextField();
-    private final VBox shown = new VBox();
+    private final VBox shown = Nodes.column("plan");
     private final CheckBox proceedAnyway = new CheckBox();
     private final Latest planning;
     private Optional<PlanPane> planned = Optional.empty();
@@ -129,13 +129,10 @@ final class TransferDialog extends RequestDialog {
         place.setText(request.place().toString());
         place.setPrefColumnCount(36);
         place.textProperty().addListener((_, _, _) -> clearPlan());
-        shown.getStyleClass().add("plan");
-        content()
-                .getChildren()
-                .addAll(
-                        paths(request.sources(), context.texts()),
-                        field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
-                        shown);
+        append(
+                paths(request.sources(), context.texts()),
+                field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
+                shown);
         onClosed(planning::cancel);
     }
 

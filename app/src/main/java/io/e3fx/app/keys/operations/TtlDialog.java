@@ -54,7 +54,7 @@ final class TtlDialog {
         new Form(owner, Icon.CLOCK, texts, "ttl.dialog", paths.size())
                 .add(Nodes.paragraph(subject, "dialog-path"))
                 .add(Nodes.column("dialog-choices", set, extend, remove))
-                .input(texts.get("ttl.typed.accessible"), time)
+                .input(texts.get("ttl.typed"), time)
                 .add(quiet)
                 .require(time, () -> change.get().isPresent(), texts.get("ttl.wrong"))
                 .confirm(() ->

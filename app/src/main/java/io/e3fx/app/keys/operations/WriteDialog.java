@@ -24,6 +24,7 @@ import io.e3fx.icons.Icon;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -65,12 +66,7 @@ final class WriteDialog extends RequestDialog {
      * @param previewDelete handles a recursive v3 delete, which is guarded by the revision of its preview
      */
     WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
-        super(
-                page.host().window(),
-                Icon.TERMINAL,
-                page.text("write.title"),
-                page.text("write.action"),
-                page.text("write.close"));
+        super(page.host().window(), Icon.TERMINAL, page.context().texts(), "write");
         this.page = page;
         this.access = access;
         this.previewDelete = previewDelete;
@@ -81,14 +77,10 @@ final class WriteDialog extends RequestDialog {
         recursive = ui.checkBox("recursive", false);
         key.setText(path.toString());
 
-        key.setId("write-key");
-        value.setId("write-value");
         value.setPrefRowCount(3);
         value.getStyleClass().add("code-input");
-        prevIndex.setId("write-prev-index");
-        prevValue.setId("write-prev-value");
-        ttl.setId("write-ttl");
-        ttl.setPromptText(text("ttl.prompt"));
+
+        ttl.setPromptText(page.text("ttl.prompt"));
         shown.filter(node -> node instanceof KeyEntry).ifPresent(node -> {
             node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
             prevIndex.setText(Long.toString(node.modRevision()));
@@ -100,16 +92,16 @@ final class WriteDialog extends RequestDialog {
         command.getStyleClass().addAll("command", "write-line");
         Nodes.show(dir, page.session().has(Trait.DIRECTORIES));
 
-        content()
-                .getChildren()
-                .addAll(
-                        row(field(text("write.method"), method), field(text("new.path"), key)),
-                        field(text("new.value"), value),
-                        row(field(text("write.ttl"), ttl), field(text("write.prevExist"), prevExist)),
-                        row(field(text("write.prevIndex"), prevIndex), field(text("write.prevValue"), prevValue)),
-                        Nodes.row("write-row", dir, refresh, recursive),
-                        command,
-                        response);
+        append(
+                row(field(page.text("write.method"), method), field(page.text("new.path"), ui.id("key", key))),
+                field(page.text("new.value"), ui.id("value", value)),
+                row(ui.field("ttl", ttl), field(page.text("write.prevExist"), prevExist)),
+                row(
+                        field(page.text("write.prevIndex"), ui.id("prev-index", prevIndex)),
+                        field(page.text("write.prevValue"), ui.id("prev-value", prevValue))),
+                Nodes.row("write-row", dir, refresh, recursive),
+                command,
+                response);
         Stream.of(method, prevExist).forEach(choice -> choice.valueProperty().subscribe(this::showLine));
         Stream.of(key, value, ttl, prevIndex, prevValue)
                 .forEach(field -> field.textProperty().subscribe(this::showLine));
@@ -126,7 +118,7 @@ final class WriteDialog extends RequestDialog {
     @Override
     protected void send() {
         switch (form().read()) {
-            case WriteForm.Parsed.Invalid(var fault) -> showError(text("write.fault." + fault));
+            case WriteForm.Parsed.Invalid(var fault) -> showError(page.text("write.fault." + fault));
             case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
             when access.revisions().isPresent() -> preview(tree.key());
             case WriteForm.Parsed.Ready(Write.DeletePrefix tree) ->
@@ -168,16 +160,9 @@ final class WriteDialog extends RequestDialog {
     }
 
     private WriteForm form() {
-        Set<Flag> flags = EnumSet.noneOf(Flag.class);
-        if (dir.isSelected()) {
-            flags.add(Flag.DIR);
-        }
-        if (refresh.isSelected()) {
-            flags.add(Flag.REFRESH);
-        }
-        if (recursive.isSelected()) {
-            flags.add(Flag.RECURSIVE);
-        }
+        Map<Flag, CheckBox> boxes = Map.of(Flag.DIR, dir, Flag.REFRESH, refresh, Flag.RECURSIVE, recursive);
+        Set<Flag> flags = EnumSet.allOf(Flag.class);
+        flags.removeIf(flag -> !Objects.requireNonNull(boxes.get(flag)).isSelected());
         return new WriteForm(
                 method.getValue(),
                 page.session().access().path(key.getText()),
@@ -202,28 +187,28 @@ final class WriteDialog extends RequestDialog {
         dir.setDisable(method.getValue() == Method.POST);
         line.setText(
                 switch (form().read()) {
-                    case WriteForm.Parsed.Invalid(var fault) -> text("write.fault." + fault);
+                    case WriteForm.Parsed.Invalid(var fault) -> page.text("write.fault." + fault);
                     case WriteForm.Parsed.Ready(Write write) ->
                         page.cluster()
                                 .apiRequests()
                                 .of(write)
                                 .map(page.cluster().requestText()::curl)
                                 .map(WriteDialog::shortened)
-                                .orElseGet(() -> text("copied.line.noRequest"));
+                                .orElseGet(() -> page.text("copied.line.noRequest"));
                 });
     }
 
     private void showResult(WriteOutcome result, Optional<ConflictText> conflictText) {
-        action().setDisable(false);
         showError("");
         Nodes.show(response, result instanceof WriteOutcome.Applied);
         switch (result) {
             case WriteOutcome.Applied(Event event) -> response.setText(describe(event));
             case WriteOutcome.Conflict _ ->
-                showError(
-                        conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
+                showError(conflictText
+                        .map(conflict -> conflict.in(page::text))
+                        .orElseGet(() -> page.text("write.conflict")));
             case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
-            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+            case WriteOutcome.Unknown _ -> showError(page.text("problem.unknown"));
         }
     }
 
@@ -255,9 +240,5 @@ final class WriteDialog extends RequestDialog {
         HBox.setHgrow(first, Priority.SOMETIMES);
         row.getStyleClass().add("write-row");
         return row;
-    }
-
-    private String text(String name) {
-        return page.text(name);
     }
 }

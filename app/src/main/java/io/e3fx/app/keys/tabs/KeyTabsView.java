@@ -19,13 +19,11 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /**
  * The tab strip for open keys and directories. If the tabs overflow, the strip scrolls and a menu at its end lists
@@ -53,8 +51,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final Texts texts;
     private final ObservableValue<Set<Key>> drafts;
     private final HBox strip = new HBox();
-    private final ScrollPane scroll = new ScrollPane(strip);
-    private final MenuButton all = new MenuButton();
+    private final ScrollPane scroll = Nodes.grow(new ScrollPane(strip));
+    private final MenuButton all = Nodes.rigid(new MenuButton());
     private final Map<Key, KeyTabHandle> handles = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -84,17 +82,14 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         scroll.setFocusTraversable(false);
         scroll.setMinWidth(0);
         scroll.addEventFilter(ScrollEvent.SCROLL, this::scrolled);
-        HBox.setHgrow(scroll, Priority.ALWAYS);
         all.setId("all-tabs");
         all.setGraphic(new IconView(Icon.CHEVRON_DOWN));
         all.getStyleClass().addAll("button-icon", Styles.FLAT, Tweaks.NO_ARROW, Styles.SMALL);
         all.setAccessibleText(texts.get("tabs.all"));
         all.setOnShowing(_ -> list());
-        all.setMinWidth(USE_PREF_SIZE);
         getChildren().addAll(scroll, all);
         strip.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
-        subscriptions.add(model.tabsProperty().subscribe(_ -> show()));
-        subscriptions.add(drafts.subscribe(_ -> show()));
+        subscriptions.onChange(this::show, model.tabsProperty(), drafts);
     }
 
     @Override
@@ -179,12 +174,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private void list() {
         all.getItems()
                 .setAll(model.paths().stream()
-                        .map(path -> {
-                            MenuItem item = new MenuItem(path.toString());
-                            item.setMnemonicParsing(false);
-                            item.setOnAction(_ -> model.show(path));
-                            return item;
-                        })
+                        .map(path -> Nodes.menuItem(path.toString(), () -> model.show(path)))
                         .toList());
     }
 

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.undo;
 
-import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -11,44 +11,26 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
-import javafx.scene.control.Label;
-import javafx.stage.Window;
 
 /** Shows an undo conflict: the value that undo would have written, next to the value that another client wrote. */
-final class ChangedDialog extends RequestDialog {
+final class ChangedDialog {
 
-    private final Runnable open;
+    private ChangedDialog() {}
 
-    /**
-     * Creates the dialog.
-     *
-     * @param open reveals the key in the main window
-     */
-    ChangedDialog(Window owner, TaskFailure.Changed changed, PageContext context, Runnable open) {
-        super(
-                owner,
-                Icon.WARNING,
-                context.texts().get("changes.conflict.title"),
-                context.texts().get("changes.conflict.open"),
-                context.texts().get("run.close"));
-        this.open = open;
-        Texts texts = context.texts();
-        Label message = Nodes.paragraph(texts.get("changes.conflict.sentence"), "dialog-sentence");
-        ComparisonView comparison = new ComparisonView(context.background(), texts);
+    static void show(Page page, TaskFailure.Changed changed) {
+        Texts texts = page.context().texts();
+        ComparisonView comparison = new ComparisonView(page.context().background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(
                 texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
-        content().getChildren().addAll(Nodes.label(changed.key().toString(), "dialog-path"), message, comparison);
-        widen();
-        onClosed(comparison::close);
-    }
-
-    @Override
-    protected void send() {
-        close();
-        open.run();
+        Form form = page.form(Icon.WARNING, "changes.conflict");
+        form.widen();
+        form.onClosed(comparison::close);
+        form.add(Nodes.label(changed.key().toString(), "dialog-path"))
+                .add(comparison)
+                .confirm(() -> page.cluster().keys().reveal(changed.key()));
     }
 
     private static Bytes value(Optional<KeyNode> node) {

@@ -16,9 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -80,21 +78,17 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         105,
                         entry -> Texts.number(entry.items().getLast().change().modRevision()))
                 .column("state", 110, texts::state);
-        Label note = Nodes.label(texts.get("changes.remark"), "remark", "footer-text");
-        note.setTooltip(new Tooltip(texts.get("changes.remark")));
+        Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
         HBox bar = Nodes.row("tool-head", undo, redo, Nodes.spacer(), note);
-        ScrollPane scrolled = new ScrollPane(details);
-        scrolled.setFitToWidth(true);
-        scrolled.setFitToHeight(true);
-        scrolled.getStyleClass().add("edge-to-edge");
-        SplitPane split = Nodes.masterDetail(table, scrolled, 0.6);
+
+        SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.6);
         setMinHeight(0);
         empty.display(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.journalProperty().subscribe(this::show));
-        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected()));
+        subscriptions.onChange(this::showSelected, table.selectedProperty());
     }
 
     @Override
@@ -106,7 +100,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     /** The selection follows the newest entry unless the user has selected an older one. */
     private void show(Journal journal) {
         Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
-                ? selected().map(JournalEntry::number)
+                ? table.selected().map(JournalEntry::number)
                 : Optional.empty();
         table.getItems().setAll(journal.entries().reversed());
         other.flatMap(journal::entry)
@@ -117,17 +111,13 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         showSelected();
     }
 
-    private Optional<JournalEntry> selected() {
-        return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
-    }
-
     void setWritable(boolean now) {
         isWritable = now;
         showSelected();
     }
 
     private void showSelected() {
-        Optional<JournalEntry> selected = selected();
+        Optional<JournalEntry> selected = table.selected();
         details.show(selected);
         undo.setDisable(!isWritable
                 || selected.filter(entry ->
@@ -139,7 +129,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     }
 
     private void undoOrRedo(Direction direction) {
-        selected().ifPresent(entry -> actions.undoOrRedo(entry.number(), direction));
+        table.selected().ifPresent(entry -> actions.undoOrRedo(entry.number(), direction));
     }
 
     private void pressed(KeyEvent press) {

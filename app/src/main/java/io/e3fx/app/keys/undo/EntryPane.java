@@ -3,6 +3,7 @@ package io.e3fx.app.keys.undo;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -13,20 +14,17 @@ import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.text.Durations;
 import java.util.List;
 import java.util.Optional;
 import javafx.collections.FXCollections;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
@@ -53,7 +51,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     private final ChangeTexts texts;
     private final Actions actions;
-    private final ListView<JournalEntry.Item> items = new ListView<>();
+    private final ListView<JournalEntry.Item> items;
     private final MenuButton copyAs;
     private final ToggleButton compare = new ToggleButton();
     private final ComparisonView comparison;
@@ -68,30 +66,19 @@ public final class EntryPane extends VBox implements AutoCloseable {
         this.comparison = comparison;
         getStyleClass().add("entry-pane");
         setMinWidth(260);
-        items.setId("changes-items");
-        items.setAccessibleText(texts.get("changes.items.accessible"));
-        items.setCellFactory(_ -> new ItemCell());
+        Controls ui = texts.controls("changes");
+        items = ui.list("items", this::draw);
         items.setPrefHeight(110);
         items.setMinHeight(60);
         before = new Side("changes.before");
         after = new Side("changes.after");
-        sides = new HBox(before, after);
+        sides = Nodes.grow(new HBox(before, after));
         sides.getStyleClass().add("entry-sides");
-        VBox.setVgrow(sides, Priority.ALWAYS);
-        copyAs = new MenuButton(texts.get("changes.copyAs"));
-        copyAs.setId("changes-copy-as");
-        copyAs.getStyleClass().add(Styles.SMALL);
+        copyAs = ui.id("copy-as", ui.named("copyAs", new MenuButton(), Styles.SMALL));
         for (Program program : Program.values()) {
-            MenuItem choice = new MenuItem(texts.get("changes.copyAs." + program));
-            choice.setOnAction(_ -> item().flatMap(item -> item.change().request())
-                    .ifPresent(request -> actions.copyAs(request, program)));
-            copyAs.getItems().add(choice);
+            copyAs.getItems().add(Nodes.menuItem(ui.text("copyAs." + program), () -> copyAs(program)));
         }
-        compare.setText(texts.get("changes.compare"));
-        compare.setId("changes-compare");
-        compare.setMnemonicParsing(false);
-        compare.getStyleClass().add(Styles.SMALL);
-        compare.setOnAction(_ -> showItem());
+        ui.named("compare", compare, Styles.SMALL).setOnAction(_ -> showItem());
         VBox.setVgrow(comparison, Priority.ALWAYS);
         HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
         footer.getStyleClass().add("entry-foot");
@@ -122,6 +109,21 @@ public final class EntryPane extends VBox implements AutoCloseable {
                 .or(() -> shown.map(entry -> entry.items().getFirst()));
     }
 
+    private void copyAs(Program program) {
+        item().flatMap(item -> item.change().request()).ifPresent(request -> actions.copyAs(request, program));
+    }
+
+    private void draw(Labeled cell, JournalEntry.Item item) {
+        Change change = item.change();
+        String state = switch (item.state()) {
+            case DONE -> "";
+            case UNDONE -> ", " + texts.get("changes.state.undone");
+            case REJECTED -> ", " + texts.get("changes.state.rejected");
+        };
+        cell.setText(change.key() + "   " + texts.kind(change.kind()) + state);
+        cell.setGraphic(ChangeTexts.icon(change.kind()).view());
+    }
+
     private void showItem() {
         Optional<Change> change = item().map(JournalEntry.Item::change);
         copyAs.setDisable(change.flatMap(Change::request).isEmpty());
@@ -147,13 +149,12 @@ public final class EntryPane extends VBox implements AutoCloseable {
     /** Shows the value and TTL of the key before or after the change. */
     private final class Side extends VBox {
         private final Label facts = Nodes.label("", "footer-text");
-        private final TextArea value = new FormArea();
+        private final TextArea value = FormArea.readOnly("");
         private final Button copy;
         private Bytes whole = Bytes.EMPTY;
 
         Side(String name) {
-            value.setEditable(false);
-            value.setWrapText(true);
+
             value.getStyleClass().add("code-input");
             value.setAccessibleText(texts.get(name));
             value.setPrefRowCount(3);
@@ -164,11 +165,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
                     texts.get("changes.copy", texts.get(name)),
                     () -> actions.copyValue(whole),
                     Styles.SMALL);
-            Label title = Nodes.label(texts.get(name), "section-title");
-            title.setMinWidth(Label.USE_PREF_SIZE);
-            HBox head = new HBox(title, facts, Nodes.spacer(), copy);
-            head.setAlignment(Pos.CENTER_LEFT);
-            head.getStyleClass().add("entry-head");
+            Label title = Nodes.rigid(Nodes.label(texts.get(name), "section-title"));
+            HBox head = Nodes.row("entry-head", title, facts, Nodes.spacer(), copy);
             setMinWidth(120);
             setPrefWidth(200);
             getChildren().addAll(head, value);
@@ -196,26 +194,6 @@ public final class EntryPane extends VBox implements AutoCloseable {
             return there.ttl()
                     .map(ttl -> what + ", " + texts.get("changes.ttl", Durations.text(ttl)))
                     .orElse(what);
-        }
-    }
-
-    private final class ItemCell extends ListCell<JournalEntry.Item> {
-        @Override
-        protected void updateItem(JournalEntry.Item item, boolean isEmpty) {
-            super.updateItem(item, isEmpty);
-            if (isEmpty || item == null) {
-                setText(null);
-                setGraphic(null);
-                return;
-            }
-            Change change = item.change();
-            String state = switch (item.state()) {
-                case DONE -> "";
-                case UNDONE -> ", " + texts.get("changes.state.undone");
-                case REJECTED -> ", " + texts.get("changes.state.rejected");
-            };
-            setText(change.key() + "   " + texts.kind(change.kind()) + state);
-            setGraphic(new IconView(ChangeTexts.icon(change.kind())));
         }
     }
 }

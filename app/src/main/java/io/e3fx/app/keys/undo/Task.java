@@ -2,14 +2,13 @@ package io.e3fx.app.keys.undo;
 
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import java.time.Instant;
 
 /**
  * A running or finished operation on many keys. Immutable.
  *
  * @param number increases with each task
  */
-public record Task(long number, TaskLabel label, Instant startedAt, State state) {
+public record Task(long number, TaskLabel label, State state) {
 
     public sealed interface State {
         /**
@@ -20,7 +19,7 @@ public record Task(long number, TaskLabel label, Instant startedAt, State state)
          */
         record Running(int doneCount, int totalCount, boolean isCancelling) implements State {}
 
-        record Finished(TaskReport report, Instant at) implements State {}
+        record Finished(TaskReport report) implements State {}
     }
 
     public boolean isRunning() {
@@ -28,6 +27,6 @@ public record Task(long number, TaskLabel label, Instant startedAt, State state)
     }
 
     Task with(State next) {
-        return new Task(number, label, startedAt, next);
+        return new Task(number, label, next);
     }
 }

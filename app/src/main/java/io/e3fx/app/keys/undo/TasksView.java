@@ -12,14 +12,12 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.control.SplitPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -33,7 +31,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private final TasksViewModel model;
     private final ChangeTexts texts;
     private final ListView<Task> tasks;
-    private final ListView<TaskFailure> failures = new ListView<>();
+    private final ListView<TaskFailure> failures;
     private final Label outcome = Nodes.paragraph("", "footer-text");
     private final Button clear;
     private final EmptyState empty = new EmptyState();
@@ -53,20 +51,21 @@ public final class TasksView extends BorderPane implements AutoCloseable {
                 selected().filter(Task::isRunning).ifPresent(task -> model.cancel(task.number()));
             }
         });
-        failures.setId("tasks-troubles");
-        failures.setAccessibleText(texts.get("tasks.troubles.accessible"));
-        failures.setCellFactory(_ -> new FailureCell());
+        failures = ui.list("troubles", (cell, failure) -> {
+            cell.setWrapText(true);
+            cell.setPrefWidth(0);
+            cell.setText(failure.key() + "\n" + texts.describeFailure(failure));
+        });
         outcome.getStyleClass().add("task-outcome");
         VBox report = new VBox(outcome, failures);
         report.setMinWidth(240);
         VBox.setVgrow(failures, Priority.ALWAYS);
-        SplitPane split = new SplitPane(tasks, report);
-        split.setDividerPositions(0.5);
+
         setMinHeight(0);
         clear = ui.button("clear", Icon.CLOSE, model::clearFinished);
         empty.display(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
         setTop(Nodes.row("tool-head", Nodes.spacer(), clear));
-        setCenter(new StackPane(split, empty));
+        setCenter(new StackPane(Nodes.masterDetail(tasks, report, 0.5), empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
         // This listener runs after the list's selection model has updated the selection to stay on the same task.
         ListChangeListener<Task> listener = _ -> changed();
@@ -127,13 +126,9 @@ public final class TasksView extends BorderPane implements AutoCloseable {
             setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
             progress.setMaxWidth(Double.MAX_VALUE);
             cancel = Nodes.iconButton(Icon.STOP, texts.get("tasks.cancel"), this::cancel, Styles.SMALL);
-            VBox text = new VBox(title, progress, state);
-            text.getStyleClass().add("task-text");
+            VBox text = Nodes.grow(Nodes.column("task-text", title, progress, state));
             text.setMinWidth(0);
-            HBox.setHgrow(text, Priority.ALWAYS);
-            line = new HBox(picture, text, cancel);
-            line.setAlignment(Pos.CENTER_LEFT);
-            line.getStyleClass().add("task-line");
+            line = Nodes.row("task-line", picture, text, cancel);
             setPrefWidth(0);
         }
 
@@ -160,27 +155,13 @@ public final class TasksView extends BorderPane implements AutoCloseable {
                     cancel.setDisable(isCancelling);
                     picture.getChildren().setAll(new IconView(Icon.STARTING));
                 }
-                case Task.State.Finished(TaskReport report, var _) -> {
+                case Task.State.Finished(TaskReport report) -> {
                     state.setText(texts.report(report));
                     picture.getChildren().setAll(new IconView(report.isAllDone() ? Icon.CHECK : Icon.WARNING));
                 }
             }
             setText(title.getText() + ", " + state.getText());
             setGraphic(line);
-        }
-    }
-
-    /** Shows a failed key and the reason. */
-    private final class FailureCell extends ListCell<TaskFailure> {
-        FailureCell() {
-            setWrapText(true);
-            setPrefWidth(0);
-        }
-
-        @Override
-        protected void updateItem(TaskFailure failure, boolean isEmpty) {
-            super.updateItem(failure, isEmpty);
-            setText(isEmpty || failure == null ? null : failure.key() + "\n" + texts.describeFailure(failure));
         }
     }
 }

@@ -5,7 +5,6 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,16 +24,14 @@ public final class TasksViewModel implements AutoCloseable {
     static final int MAX_FINISHED = 50;
 
     private final Background background;
-    private final InstantSource clock;
     private final ObservableList<Task> tasks = FXCollections.observableArrayList();
     private final ObservableList<Task> readOnlyTasks = FXCollections.unmodifiableObservableList(tasks);
     private final ReadOnlyIntegerWrapper runningCount = new ReadOnlyIntegerWrapper();
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long lastNumber;
 
-    public TasksViewModel(Background background, InstantSource clock) {
+    public TasksViewModel(Background background) {
         this.background = background;
-        this.clock = clock;
     }
 
     /** Newest first. */
@@ -59,12 +56,12 @@ public final class TasksViewModel implements AutoCloseable {
         long number = ++lastNumber;
         Watcher watcher = new Watcher(number);
         watchers.put(number, watcher);
-        tasks.addFirst(new Task(number, label, clock.instant(), new State.Running(0, 0, false)));
+        tasks.addFirst(new Task(number, label, new State.Running(0, 0, false)));
         runningCount.set(watchers.size());
         background.run(() -> job.run(watcher), report -> {
             watchers.remove(number);
             runningCount.set(watchers.size());
-            change(number, new State.Finished(report, clock.instant()));
+            change(number, new State.Finished(report));
             forgetOldest();
             whenDone.accept(report);
         });

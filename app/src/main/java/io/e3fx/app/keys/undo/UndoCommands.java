@@ -80,16 +80,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
     private void showResult(String subject, TaskFailure failure) {
         String message = page.text("changes.notTaken", subject, texts.describeFailure(failure));
         if (failure instanceof TaskFailure.Changed changed) {
-            page.host()
-                    .warn(
-                            message,
-                            page.text("changes.conflict.show"),
-                            () -> new ChangedDialog(
-                                            page.host().window(),
-                                            changed,
-                                            page.context(),
-                                            () -> page.cluster().keys().reveal(changed.key()))
-                                    .show());
+            page.host().warn(message, page.text("changes.conflict.show"), () -> ChangedDialog.show(page, changed));
         } else {
             page.host().warn(message);
         }

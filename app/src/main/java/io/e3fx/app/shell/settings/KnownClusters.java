@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
@@ -106,15 +107,8 @@ public record KnownClusters(
 
     /** Records a cluster's open keys, and makes it the most recently used cluster. */
     KnownClusters with(String clusterId, OpenTabs keys) {
-        Map<String, OpenTabs> next = new LinkedHashMap<>();
-        if (!keys.paths().isEmpty()) {
-            next.put(clusterId, keys);
-        }
-        for (Map.Entry<String, OpenTabs> other : tabs.entrySet()) {
-            if (next.size() < MAX_CLUSTERS && !other.getKey().equals(clusterId)) {
-                next.put(other.getKey(), other.getValue());
-            }
-        }
+        Map<String, OpenTabs> next =
+                putFirst(tabs, clusterId, keys, keys.paths().isEmpty(), MAX_CLUSTERS);
         return new KnownClusters(connections, open, recent, next, production, marks, leftOnV2);
     }
 
@@ -135,15 +129,20 @@ public record KnownClusters(
 
     /** Replaces the marks of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
-        Map<String, Marks> next = new LinkedHashMap<>();
-        if (!newMarks.equals(Marks.NONE)) {
-            next.put(clusterId, newMarks);
-        }
-        for (Map.Entry<String, Marks> other : marks.entrySet()) {
-            if (next.size() < MAX_MARKS && !other.getKey().equals(clusterId)) {
-                next.put(other.getKey(), other.getValue());
-            }
-        }
+        Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
         return new KnownClusters(connections, open, recent, tabs, production, next, leftOnV2);
+    }
+
+    /** Puts the entry first, or removes it if it is empty, and drops the oldest entries above the limit. */
+    private static <V> Map<String, V> putFirst(Map<String, V> old, String id, V value, boolean isEmpty, int maxSize) {
+        SequencedMap<String, V> next = new LinkedHashMap<>(old);
+        next.putFirst(id, value);
+        if (isEmpty) {
+            next.remove(id);
+        }
+        while (next.size() > maxSize) {
+            next.pollLastEntry();
+        }
+        return next;
     }
 }

@@ -11,9 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
@@ -35,10 +33,17 @@ public final class SettingsStore {
     private final SettingsFile file;
     private final Background background;
     private final Consumer<String> warn;
-    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.defaults());
-    private final ObjectProperty<List<String>> production = new SimpleObjectProperty<>();
-    private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
-    private final BooleanProperty keepsClustersRunning = new SimpleBooleanProperty();
+    private final ObjectProperty<ColumnWidths> columns;
+    private final ObjectProperty<List<Connection>> connections;
+    private final ObjectProperty<Boolean> keepsClustersRunning;
+    private final ObjectProperty<Settings.Appearance> appearance;
+    private final ObjectProperty<Integer> zoomPercent;
+    private final ObjectProperty<Settings.Language> language;
+    private final ObjectProperty<Character> separator;
+    private final ObjectProperty<Settings.Wrapping> wrapping;
+    private final ObjectProperty<Optional<Settings.Bounds>> windowBounds;
+    private final ObjectProperty<Settings.Dividers> dividers;
+    private final ObjectProperty<KnownClusters> clusters;
     private volatile Settings settings;
     private boolean hasWarned;
 
@@ -52,17 +57,21 @@ public final class SettingsStore {
         this.settings = settings;
         this.background = background;
         this.warn = warn;
-        production.set(settings.clusters().production());
-        connections.set(settings.clusters().connections());
+        appearance = stored(settings.preferences().appearance());
+        zoomPercent = stored(settings.preferences().zoomPercent());
+        language = stored(settings.preferences().language());
+        separator = stored(settings.preferences().separator());
+        keepsClustersRunning = stored(settings.preferences().keepsClustersRunning());
+        wrapping = stored(settings.wrapping());
+        windowBounds = stored(settings.bounds());
+        dividers = stored(settings.dividers());
+        columns = stored(settings.dividers().columns());
+        clusters = stored(settings.clusters());
+        connections = new SimpleObjectProperty<>(settings.clusters().connections());
         connections.subscribe(now -> {
             hasWarned = false;
-            change(this.settings.with(this.settings.clusters().with(now)));
+            clusters.set(clusters.get().with(now));
         });
-        keepsClustersRunning.set(settings.preferences().keepsClustersRunning());
-        keepsClustersRunning.subscribe(now -> change(this.settings.withClustersKeptRunning(now)));
-        columns.set(settings.dividers().columns());
-        columns.subscribe(
-                now -> change(this.settings.with(this.settings.dividers().with(now))));
     }
 
     /** The column widths of the directory table, shared by all pages; saved when they change. */
@@ -74,8 +83,16 @@ public final class SettingsStore {
         return settings;
     }
 
+    ObjectProperty<Settings.Language> languageProperty() {
+        return language;
+    }
+
+    public ObjectProperty<Character> separatorProperty() {
+        return separator;
+    }
+
     /** Whether local clusters that the app starts keep running after it quits; saved when it changes. */
-    public BooleanProperty keepsClustersRunningProperty() {
+    public ObjectProperty<Boolean> keepsClustersRunningProperty() {
         return keepsClustersRunning;
     }
 
@@ -84,28 +101,20 @@ public final class SettingsStore {
         return settings.preferences().separator();
     }
 
-    public void rememberSeparator(char separator) {
-        change(settings.withSeparator(separator));
-    }
-
     public void remember(Settings.Appearance appearance) {
-        change(settings.with(appearance));
+        this.appearance.set(appearance);
     }
 
     public void rememberZoom(int percent) {
-        change(settings.withZoom(percent));
-    }
-
-    void remember(Settings.Language language) {
-        change(settings.with(language));
+        zoomPercent.set(percent);
     }
 
     public void remember(Settings.Wrapping wrapping) {
-        change(settings.with(wrapping));
+        this.wrapping.set(wrapping);
     }
 
     public void rememberRecent(String address) {
-        change(settings.with(settings.clusters().withRecent(address)));
+        clusters.set(clusters.get().withRecent(address));
     }
 
     /** The saved connections. Changes are written to the settings file. */
@@ -115,12 +124,12 @@ public final class SettingsStore {
 
     /** Saves the open tabs, from left to right. */
     public void rememberOpen(List<Connection> pages) {
-        change(settings.with(settings.clusters().withOpen(pages)));
+        clusters.set(clusters.get().withOpen(pages));
     }
 
     /** Stores the keyspace that the user selected. */
     public void rememberKeyspace(ConnectionSettings access) {
-        change(settings.with(settings.clusters().withKeyspace(access.places().getFirst(), access.api())));
+        clusters.set(clusters.get().withKeyspace(access.places().getFirst(), access.api()));
     }
 
     /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
@@ -131,22 +140,20 @@ public final class SettingsStore {
 
     /** The addresses of the clusters marked as production. */
     public ObservableValue<List<String>> productionProperty() {
-        return production;
+        return clusters.map(KnownClusters::production);
     }
 
     public void markProduction(List<String> addresses) {
-        change(settings.with(settings.clusters().withProduction(addresses)));
-        production.set(settings.clusters().production());
+        clusters.set(clusters.get().withProduction(addresses));
     }
 
     public void unmarkProduction(List<String> addresses) {
-        change(settings.with(settings.clusters().withoutProduction(addresses)));
-        production.set(settings.clusters().production());
+        clusters.set(clusters.get().withoutProduction(addresses));
     }
 
     /** Saves the window's position and size. */
     public void remember(Stage stage) {
-        change(settings.with(new Settings.Bounds(
+        windowBounds.set(Optional.of(new Settings.Bounds(
                 stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight(), stage.isMaximized())));
     }
 
@@ -157,7 +164,7 @@ public final class SettingsStore {
 
     public void rememberTabs(String clusterId, OpenTabs open) {
         if (!open.equals(tabs(clusterId))) {
-            change(settings.with(settings.clusters().with(clusterId, open)));
+            clusters.set(clusters.get().with(clusterId, open));
         }
     }
 
@@ -166,11 +173,11 @@ public final class SettingsStore {
     }
 
     public void rememberMarks(String clusterId, KnownClusters.Marks marks) {
-        change(settings.with(settings.clusters().with(clusterId, marks)));
+        clusters.set(clusters.get().with(clusterId, marks));
     }
 
     public void remember(Settings.Dividers dividers) {
-        change(settings.with(dividers));
+        this.dividers.set(dividers);
     }
 
     /** Restores the window's saved bounds, if they are still on a screen. */
@@ -210,17 +217,6 @@ public final class SettingsStore {
                         screen.getVisualBounds().contains(bounds.x() + MIN_VISIBLE, bounds.y() + MIN_VISIBLE / 2));
     }
 
-    private void change(Settings next) {
-        if (next.equals(settings)) {
-            return;
-        }
-        settings = next;
-        background.run(this::write, problem -> {
-            problem.filter(_ -> !hasWarned).ifPresent(warn);
-            hasWarned = problem.isPresent();
-        });
-    }
-
     /** Always writes the latest settings, so that a delayed task cannot save outdated ones. */
     private synchronized Optional<String> write() {
         try {
@@ -229,5 +225,23 @@ public final class SettingsStore {
         } catch (IOException failure) {
             return Optional.of(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /** A setting whose changes are saved. */
+    private <T> ObjectProperty<T> stored(T initial) {
+        ObjectProperty<T> setting = new SimpleObjectProperty<>(initial);
+        setting.subscribe((_, _) -> save());
+        return setting;
+    }
+
+    private void save() {
+        Settings.Preferences preferences = new Settings.Preferences(
+                appearance.get(), zoomPercent.get(), language.get(), separator.get(), keepsClustersRunning.get());
+        settings = new Settings(
+                preferences, windowBounds.get(), dividers.get().with(columns.get()), wrapping.get(), clusters.get());
+        background.run(this::write, problem -> {
+            problem.filter(_ -> !hasWarned).ifPresent(warn);
+            hasWarned = problem.isPresent();
+        });
     }
 }

@@ -98,7 +98,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
-        tasks = new TasksViewModel(context.background(), context.clock());
+        tasks = new TasksViewModel(context.background());
         changes = new ChangesViewModel(
                 guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));

@@ -29,9 +29,8 @@ final class KeyspaceSwitch extends HBox {
         this.texts = texts;
         getStyleClass().add("keyspaces");
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            ToggleButton button = new ToggleButton();
+            ToggleButton button = Nodes.rigid(new ToggleButton());
             button.getStyleClass().addAll(api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL, Styles.SMALL);
-            button.setMinWidth(USE_PREF_SIZE);
             button.setId("api-" + api);
             button.setTooltip(new Tooltip());
             button.getTooltip().textProperty().bind(button.accessibleTextProperty());

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -97,7 +96,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
                                 ? ContentDisplay.GRAPHIC_ONLY
                                 : ContentDisplay.LEFT));
         Nodes.show(travel, cluster.session().past().isPresent());
-        HBox title = new HBox(
+        HBox title = Nodes.row(
+                "tree-title",
                 Nodes.label(texts.get("tree.title"), "section-title"),
                 Nodes.spacer(),
                 travel,
@@ -105,10 +105,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 newKey,
                 newDirectory,
                 button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
-        title.setAlignment(Pos.CENTER_LEFT);
-        title.getStyleClass().add("tree-title");
-        VBox head = new VBox(title, search.field());
-        head.getStyleClass().add("tree-head");
+        VBox head = Nodes.column("tree-head", title, search.field());
         setTop(head);
         Nodes.show(empty, false);
         StackPane keys = new StackPane();

@@ -27,7 +27,6 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.SnapshotSummary;
-import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ui.Nodes;
@@ -198,11 +197,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     public ClusterViewModel cluster() {
         return cluster;
-    }
-
-    /** The member's local data that the page shows while there is no quorum. */
-    public Optional<MemberData> memberData() {
-        return memberData.shownProperty().get();
     }
 
     /** The variant of the texts for this page's API. */

@@ -178,17 +178,15 @@ final class DifferenceList extends ListView<Difference.Row> {
         }
 
         private static Label part(String text, String styleClass) {
-            Label part = new Label(text);
+            Label part = Nodes.rigid(new Label(text));
             part.setMnemonicParsing(false);
-            part.setMinWidth(Label.USE_PREF_SIZE);
             part.getStyleClass().add(styleClass);
             return part;
         }
 
         private static Label number() {
-            Label number = new Label();
+            Label number = Nodes.rigid(new Label());
             number.getStyleClass().add("difference-number");
-            number.setMinWidth(Label.USE_PREF_SIZE);
             return number;
         }
 

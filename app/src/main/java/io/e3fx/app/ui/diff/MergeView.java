@@ -2,6 +2,7 @@ package io.e3fx.app.ui.diff;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -44,7 +45,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
 
     private final Texts texts;
     private final Consumer<String> use;
-    private final Label count = Nodes.label("", "comparison-title");
+    private final Label count = Nodes.rigid(Nodes.label("", "comparison-title"));
     private final Button previous;
     private final Button next;
     private final Button allMine;
@@ -87,22 +88,19 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         theirChange = new ComparisonViewModel(background);
         subscriptions.add(myChange.stateProperty().subscribe(mine::show));
         subscriptions.add(theirChange.stateProperty().subscribe(theirs::show));
-        previous = step(Icon.CHEVRON_UP, "merge.previous", -1);
-        next = step(Icon.CHEVRON_DOWN, "merge.next", 1);
-        allMine = all("merge.allMine", Resolution.MINE);
-        allTheirs = all("merge.allTheirs", Resolution.THEIRS);
-        Button cancelMerge = small("merge.cancel", cancel);
+        Controls ui = new Controls(texts, "merge");
+        previous = ui.iconButton("previous", Icon.CHEVRON_UP, () -> model.ifPresent(merge -> merge.go(-1)));
+        next = ui.iconButton("next", Icon.CHEVRON_DOWN, () -> model.ifPresent(merge -> merge.go(1)));
+        allMine = ui.button("allMine", () -> model.ifPresent(merge -> merge.chooseOpen(Resolution.MINE)));
+        allTheirs = ui.button("allTheirs", () -> model.ifPresent(merge -> merge.chooseOpen(Resolution.THEIRS)));
+        Button cancelMerge = ui.button("cancel", cancel);
         cancelMerge.setId("cancel-merge");
-        useMerged = small("merge.use", this::useResult);
-        useMerged.getStyleClass().add(Styles.ACCENT);
+        useMerged = ui.button("use", this::useResult, Styles.ACCENT);
         useMerged.setId("use-merged");
-        count.setMinWidth(USE_PREF_SIZE);
-        HBox bar = new HBox(count, previous, next, Nodes.spacer(), cancelMerge, useMerged);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("comparison-bar");
-        conflict = new VBox(sides(), choices());
+        HBox bar = Nodes.row("comparison-bar", count, previous, next, Nodes.spacer(), cancelMerge, useMerged);
+        conflict = new VBox(Nodes.grow(sides()), choices());
         conflict.setMinHeight(MIN_HEIGHT);
-        VBox.setVgrow(conflict.getChildren().getFirst(), Priority.ALWAYS);
+
         resultView = new TextView(result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
         resultView.setId("merge-result");
         resultView.editableProperty().set(true);
@@ -197,26 +195,6 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         }
         choices.getChildren().addAll(new Separator(Orientation.VERTICAL), allMine, allTheirs);
         return choices;
-    }
-
-    private Button step(Icon icon, String name, int distance) {
-        Button button = Nodes.iconButton(
-                icon, texts.get(name), () -> model.ifPresent(merge -> merge.go(distance)), Styles.SMALL);
-        button.setId(name.replace('.', '-'));
-        return button;
-    }
-
-    private Button all(String name, Resolution resolution) {
-        return small(name, () -> model.ifPresent(merge -> merge.chooseOpen(resolution)));
-    }
-
-    private Button small(String name, Runnable action) {
-        Button button = new Button(texts.get(name));
-        button.getStyleClass().add(Styles.SMALL);
-        button.setMnemonicParsing(false);
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
-        return button;
     }
 
     private void show(MergeViewModel.State state) {

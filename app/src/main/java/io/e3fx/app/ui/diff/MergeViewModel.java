@@ -33,11 +33,6 @@ public final class MergeViewModel implements AutoCloseable {
     private final Subscription inFlight;
     private Optional<MergeText> initial = Optional.empty();
 
-    /** Starts the merge in the background. */
-    public MergeViewModel(String base, String mine, String theirs, Background background) {
-        this(base, mine, theirs, Optional.empty(), background);
-    }
-
     /**
      * Starts the merge in the background.
      *

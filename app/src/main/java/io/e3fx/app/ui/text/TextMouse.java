@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.text;
 
+import io.e3fx.app.ui.Nodes;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -86,9 +87,8 @@ final class TextMouse {
     }
 
     private static MenuItem item(String text, boolean isPossible, Runnable action) {
-        MenuItem item = new MenuItem(text);
+        MenuItem item = Nodes.menuItem(text, action);
         item.setDisable(!isPossible);
-        item.setOnAction(_ -> action.run());
         return item;
     }
 }

@@ -1,13 +1,13 @@
 package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.FindViewModel.Findings;
 import io.e3fx.icons.Icon;
 import javafx.beans.property.BooleanProperty;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -23,11 +23,11 @@ import javafx.scene.layout.VBox;
 final class FindBar extends VBox implements AutoCloseable {
 
     private final FindViewModel model;
-    private final Texts texts;
+    private final Controls ui;
     private final Runnable back;
     private final TextField query = new TextField();
     private final TextField replacement = new TextField();
-    private final Label count = Nodes.label("", "find-count");
+    private final Label count = Nodes.rigid(Nodes.label("", "find-count"));
     private final HBox second;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -38,29 +38,26 @@ final class FindBar extends VBox implements AutoCloseable {
      */
     FindBar(FindViewModel model, Texts texts, Runnable back) {
         this.model = model;
-        this.texts = texts;
+        ui = new Controls(texts, "find");
         this.back = back;
         getStyleClass().add("find-bar");
-        field(query, "find.query", "find-query");
-        field(replacement, "find.replacement", "find-replacement");
+        field(query, "query");
+        field(replacement, "replacement");
         query.textProperty().bindBidirectional(model.queryProperty());
         replacement.textProperty().bindBidirectional(model.replacementProperty());
-        count.setMinWidth(USE_PREF_SIZE);
-        HBox first = new HBox(
+        HBox first = Nodes.row(
+                "find-row",
                 query,
-                toggle("find.case", "find-case", model.matchesCaseProperty()),
-                toggle("find.expression", "find-expression", model.expressionProperty()),
+                toggle("case", model.matchesCaseProperty()),
+                toggle("expression", model.expressionProperty()),
                 count,
-                small(Icon.CHEVRON_UP, "find.previous", model::previous),
-                small(Icon.CHEVRON_DOWN, "find.next", model::next),
-                small(Icon.CLOSE, "find.close", this::dismiss));
-        Button one = button("find.replace", "find-replace", model::replace);
-        Button all = button("find.replaceAll", "find-replace-all", model::replaceAll);
-        second = new HBox(replacement, one, all);
-        for (HBox row : new HBox[] {first, second}) {
-            row.getStyleClass().add("find-row");
-            row.setAlignment(Pos.CENTER_LEFT);
-        }
+                ui.iconButton("previous", Icon.CHEVRON_UP, model::previous),
+                ui.iconButton("next", Icon.CHEVRON_DOWN, model::next),
+                ui.iconButton("close", Icon.CLOSE, this::dismiss));
+        Button one = ui.button("replace", model::replace);
+        Button all = ui.id("replace-all", ui.button("replaceAll", model::replaceAll));
+        second = Nodes.row("find-row", replacement, one, all);
+
         getChildren().addAll(first, second);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         query.setOnAction(_ -> model.next());
@@ -123,7 +120,7 @@ final class FindBar extends VBox implements AutoCloseable {
     }
 
     private String errorText(TextSearch.Result result) {
-        return texts.get(result instanceof TextSearch.Result.InvalidPattern ? "find.wrong" : "find.tooMuch");
+        return ui.text(result instanceof TextSearch.Result.InvalidPattern ? "wrong" : "tooMuch");
     }
 
     private String counted(Findings now) {
@@ -131,47 +128,28 @@ final class FindBar extends VBox implements AutoCloseable {
             return "";
         }
         int found = now.matches().count();
-        String total = now.isTruncated() ? texts.get("find.orMore", found) : String.valueOf(found);
+        String total = now.isTruncated() ? ui.text("orMore", found) : String.valueOf(found);
         if (found == 0) {
-            return now.isRunning() ? "" : texts.get("find.none");
+            return now.isRunning() ? "" : ui.text("none");
         }
-        return now.current() < 0
-                ? texts.get("find.found", total)
-                : texts.get("find.of", String.valueOf(now.current() + 1), total);
+        return now.current() < 0 ? ui.text("found", total) : ui.text("of", String.valueOf(now.current() + 1), total);
     }
 
-    private void field(TextField field, String name, String id) {
-        field.setId(id);
-        field.setPromptText(texts.get(name));
-        field.setAccessibleText(texts.get(name));
-        field.getStyleClass().add(Styles.SMALL);
+    private void field(TextField field, String name) {
+        ui.named(name, field, Styles.SMALL).setPromptText(ui.text(name));
         field.setMinWidth(80);
         field.setPrefWidth(220);
         field.setMaxWidth(420);
         HBox.setHgrow(field, Priority.ALWAYS);
     }
 
-    private ToggleButton toggle(String name, String id, BooleanProperty property) {
-        ToggleButton toggle = new ToggleButton(texts.get(name + ".sign"));
-        toggle.setId(id);
-        toggle.getStyleClass().addAll(Styles.SMALL, "find-option");
-        toggle.setTooltip(new Tooltip(texts.get(name)));
-        toggle.setAccessibleText(texts.get(name));
-        toggle.selectedProperty().bindBidirectional(property);
-        toggle.setMinWidth(USE_PREF_SIZE);
+    private ToggleButton toggle(String name, BooleanProperty property) {
+        ToggleButton toggle = ui.toggle(name, property);
+        toggle.setText(ui.text(name + ".sign"));
+        toggle.getStyleClass().add("find-option");
+        toggle.setTooltip(new Tooltip(ui.text(name)));
+        toggle.setAccessibleText(ui.text(name));
+
         return toggle;
-    }
-
-    private Button small(Icon icon, String name, Runnable action) {
-        return Nodes.iconButton(icon, texts.get(name), action, Styles.SMALL);
-    }
-
-    private Button button(String name, String id, Runnable action) {
-        Button button = new Button(texts.get(name));
-        button.setId(id);
-        button.setOnAction(_ -> action.run());
-        button.getStyleClass().add(Styles.SMALL);
-        button.setMinWidth(USE_PREF_SIZE);
-        return button;
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.geometry.Pos;
@@ -59,13 +59,14 @@ final class FormatBar extends HBox implements AutoCloseable {
         menu(format, "value-format", "value.format");
         menu(display, "value-display", "value.display");
         menu(charset, "value-charset", "value.charset");
-        prettyPrint = action(Icon.PRETTY_PRINT, "value.prettyPrint", "pretty-print", model::prettyPrint);
-        minify = action(Icon.MINIFY, "value.minify", "minify", model::minify);
+        Controls ui = new Controls(texts, "value");
+        prettyPrint = ui.iconButton("prettyPrint", Icon.PRETTY_PRINT, model::prettyPrint);
+        prettyPrint.setId("pretty-print");
+        minify = ui.iconButton("minify", Icon.MINIFY, model::minify);
+        minify.setId("minify");
         valid = Nodes.label(texts.get("value.valid"), "value-valid");
         valid.setGraphic(new IconView(Icon.CHECK));
-        valid.setMinWidth(0);
-        valid.setTooltip(new Tooltip(texts.get("value.valid")));
-        Button search = action(Icon.SEARCH, "value.find", "value-find", find);
+        Button search = ui.iconButton("find", Icon.SEARCH, find);
         ToggleButton wrap = new ToggleButton("", new IconView(Icon.WRAP));
         wrap.setId("wrap");
         wrap.getStyleClass().addAll(Styles.SMALL, Styles.BUTTON_ICON, Styles.FLAT, "bar-toggle");
@@ -73,7 +74,17 @@ final class FormatBar extends HBox implements AutoCloseable {
         wrap.setAccessibleText(texts.get("value.wrap"));
         wrap.selectedProperty().bindBidirectional(wraps);
         subscriptions.add(() -> wrap.selectedProperty().unbindBidirectional(wraps));
-        getChildren().addAll(format, display, charset, prettyPrint, minify, valid, Nodes.spacer(), search, wrap);
+        getChildren()
+                .addAll(
+                        format,
+                        display,
+                        charset,
+                        prettyPrint,
+                        minify,
+                        Nodes.truncating(valid),
+                        Nodes.spacer(),
+                        search,
+                        wrap);
         subscriptions.add(model.stateProperty().subscribe(this::show));
     }
 
@@ -171,18 +182,12 @@ final class FormatBar extends HBox implements AutoCloseable {
     private void menu(MenuButton menu, String id, String name) {
         menu.setId(id);
         menu.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
-        menu.setAccessibleText(texts.get(name));
+
         menu.setTooltip(new Tooltip(texts.get(name)));
         menu.setMinWidth(USE_PREF_SIZE);
         // The accessible text is the control's name followed by its current value.
         subscriptions.add(menu.textProperty()
                 .subscribe(now -> menu.setAccessibleText(
                         "%s: %s".formatted(texts.get(name), now).strip())));
-    }
-
-    private Button action(Icon icon, String name, String id, Runnable action) {
-        Button button = Nodes.iconButton(icon, texts.get(name), action, Styles.SMALL);
-        button.setId(id.toLowerCase(Locale.ROOT));
-        return button;
     }
 }

@@ -11,7 +11,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 
 /** Prompts for a line and an optional column. Hidden until it is opened. */
@@ -29,8 +28,7 @@ final class GoToLineBar extends HBox {
         this.texts = texts;
         getStyleClass().addAll("find-bar", "find-row");
         setAlignment(Pos.CENTER_LEFT);
-        Label name = Nodes.label(texts.get("goToLine.line"), "field-name");
-        name.setMinWidth(USE_PREF_SIZE);
+        Label name = Nodes.rigid(Nodes.label(texts.get("goToLine.line"), "field-name"));
         line.setId("go-to-line");
         line.setAccessibleText(texts.get("goToLine.line"));
         line.setPrefColumnCount(9);
@@ -43,12 +41,7 @@ final class GoToLineBar extends HBox {
                         range,
                         Nodes.spacer(),
                         Nodes.iconButton(Icon.CLOSE, texts.get("find.close"), this::dismiss, Styles.SMALL));
-        addEventHandler(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ESCAPE) {
-                dismiss();
-                press.consume();
-            }
-        });
+        Nodes.onKey(this, KeyCode.ESCAPE, this::dismiss);
         Nodes.show(this, false);
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.kubernetes.EncryptedValue;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -12,28 +13,27 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.StackPane;
 
 /** The bar below a value, which shows a syntax error or describes the display mode. Hidden if there is no message. */
 final class ProblemBar extends HBox implements AutoCloseable {
 
-    private static final List<String> TONES = List.of("info", "warning", "danger");
+    private static final Map<Icon, String> TONES =
+            Map.of(Icon.INFO, "info", Icon.WARNING, "warning", Icon.ERROR, "danger");
     private final ValueViewModel model;
     private final Texts texts;
     private final DisclosureBoxes boxes;
-    private final StackPane picture = new StackPane();
+    private final IconView picture = Icon.INFO.view();
     private final Label message = Nodes.label("", "problem-sentence");
-    private final Button jump = new Button();
-    private final Button back = new Button();
+    private final Button jump;
+    private final Button back;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<FormatCheck.Invalid> place = Optional.empty();
-    private Optional<Icon> shownIcon = Optional.empty();
 
     /** Moves the cursor to a position in the value. */
     interface Jump {
@@ -46,25 +46,16 @@ final class ProblemBar extends HBox implements AutoCloseable {
         boxes = new DisclosureBoxes(texts, model::disclose);
         getStyleClass().add("problem-bar");
         setAlignment(Pos.CENTER_LEFT);
-        message.setMinWidth(0);
         message.setWrapText(true);
-        Tooltip whole = new Tooltip();
-        whole.textProperty().bind(message.textProperty());
-        message.setTooltip(whole);
-        jump.setId("value-problem");
-        jump.setText(texts.get("value.jump"));
-        back.setId("value-as-is");
-        back.setText(texts.get("value.back"));
-        for (Button button : new Button[] {jump, back}) {
-            button.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.ACCENT);
-            button.setMinWidth(USE_PREF_SIZE);
-        }
-        jump.setOnAction(_ -> {
-            model.showAs(Display.AS_IS);
+        Controls ui = new Controls(texts, "value");
+        Runnable showAsIs = () -> model.showAs(Display.AS_IS);
+        Runnable showError = () -> {
+            showAsIs.run();
             place.ifPresent(error -> jumping.to(error.line(), error.column()));
-        });
-        back.setOnAction(_ -> model.showAs(Display.AS_IS));
-        getChildren().addAll(picture, message, Nodes.spacer(), boxes, jump, back);
+        };
+        jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
+        back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
+        getChildren().addAll(picture, Nodes.truncating(message), Nodes.spacer(), boxes, jump, back);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.valueProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
@@ -86,13 +77,12 @@ final class ProblemBar extends HBox implements AutoCloseable {
         } else if (encrypted.isPresent()) {
             showMessage(
                     Icon.INFO,
-                    "info",
                     texts.get(
                             "kubernetes.encrypted",
                             encrypted.get().provider(),
                             encrypted.get().keyName()));
         } else if (now.display() != Display.AS_IS) {
-            showMessage(Icon.INFO, "info", texts.get("display.remark." + now.display()));
+            showMessage(Icon.INFO, texts.get("display.remark." + now.display()));
         } else {
             checked(now, now.check());
         }
@@ -105,7 +95,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
             case FormatCheck.Invalid invalid -> invalid(now, invalid);
             case FormatCheck.Unchecked(FormatCheck.Reason reason)
             when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
-                showMessage(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
+                showMessage(Icon.INFO, texts.get("value.unchecked." + reason, formatName(now)));
             case FormatCheck.Unchecked _, FormatCheck.Valid _ -> Nodes.show(this, false);
             case null -> Nodes.show(this, false);
         }
@@ -115,21 +105,16 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                showMessage(
-                        Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
+                showMessage(Icon.WARNING, texts.get("value.refused." + impossible.reason(), formatName(now)));
             case ConversionFailure.InvalidText invalidText ->
                 showMessage(
                         Icon.WARNING,
-                        "warning",
                         texts.get("value.refused.charset", invalidText.charset().name()));
-            case ConversionFailure.ReadOnlyView _ ->
-                showMessage(Icon.WARNING, "warning", texts.get("value.refused.view"));
-            case ConversionFailure.Corrupt _ ->
-                showMessage(Icon.WARNING, "warning", texts.get("value.refused.corrupt"));
+            case ConversionFailure.ReadOnlyView _ -> showMessage(Icon.WARNING, texts.get("value.refused.view"));
+            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, texts.get("value.refused.corrupt"));
             case ConversionFailure.InvalidInput _ ->
-                showMessage(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
-            case ConversionFailure.InvalidBase64 _ ->
-                showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));
+                showMessage(Icon.ERROR, texts.get("value.refused.typed." + now.display()));
+            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, texts.get("value.refused.base64"));
         }
     }
 
@@ -137,7 +122,6 @@ final class ProblemBar extends HBox implements AutoCloseable {
         place = Optional.of(error);
         showMessage(
                 Icon.ERROR,
-                "danger",
                 texts.get(
                         "value.invalid",
                         formatName(now),
@@ -150,12 +134,9 @@ final class ProblemBar extends HBox implements AutoCloseable {
         return texts.get("format." + now.format());
     }
 
-    private void showMessage(Icon icon, String tone, String text) {
-        TONES.forEach(name -> Nodes.style(this, name, name.equals(tone)));
-        if (shownIcon.filter(icon::equals).isEmpty()) {
-            shownIcon = Optional.of(icon);
-            picture.getChildren().setAll(new IconView(icon));
-        }
+    private void showMessage(Icon icon, String text) {
+        TONES.forEach((each, tone) -> Nodes.style(this, tone, each == icon));
+        picture.show(icon);
         message.setText(text);
         Nodes.show(this, true);
     }

@@ -223,7 +223,7 @@ abstract class OperationsIT {
         Undone undone = new Undone();
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
-                new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
+                new ChangesViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
         KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(together, plan(Kind.MOVE).with(OnExisting.STOP), LIMITS, clock)
                         .run(new Watcher(_ -> false))
@@ -263,7 +263,7 @@ abstract class OperationsIT {
                         clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
-                new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
+                new ChangesViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
         Map<String, String> before = values("/a", "/b");
         Undone undone = new Undone();
         for (Function<KeyAccess, Job> operation : operations) {

@@ -38,11 +38,7 @@ class ChangesViewTest implements ChangesView.Actions {
 
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final ChangesViewModel model = new ChangesViewModel(
-            new KitKeys(kit, ApiVersion.V3),
-            new TasksViewModel(background, kit.clock()),
-            background,
-            kit.clock(),
-            _ -> {});
+            new KitKeys(kit, ApiVersion.V3), new TasksViewModel(background), background, kit.clock(), _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;
 

@@ -11,7 +11,6 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import java.time.Instant;
 import java.util.List;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
@@ -25,8 +24,8 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class TasksViewTest {
 
-    private final TasksViewModel model = new TasksViewModel(
-            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> Instant.EPOCH);
+    private final TasksViewModel model =
+            new TasksViewModel(new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
     private TasksView view;
 
     @Start

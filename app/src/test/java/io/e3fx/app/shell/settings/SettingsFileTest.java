@@ -74,8 +74,8 @@ class SettingsFileTest {
         assertThat(settings.clusters().marks().get("cdf818194e3a8c32-v3"))
                 .isEqualTo(new KnownClusters.Marks(
                         RecordedFiles.KEYS_IN_SETTINGS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
-        Settings more = settings.with(
-                settings.clusters().with("other", new KnownClusters.Marks(RecordedFiles.KEYS, List.of())));
+        Settings more = with(
+                settings, settings.clusters().with("other", new KnownClusters.Marks(RecordedFiles.KEYS, List.of())));
         file.save(more);
         assertThat(file.load().settings()).isEqualTo(more);
     }
@@ -142,7 +142,7 @@ class SettingsFileTest {
     @ValueSource(doubles = {0, 0.5, 0.99})
     void movesTruncatedFileAsideAndReportsIt(double part) throws IOException {
         SettingsFile file = new SettingsFile(folder);
-        file.save(Settings.defaults().with(Settings.Appearance.DARK));
+        file.save(with(Settings.defaults(), KnownClusters.none().withRecent("a")));
         Path path = folder.resolve("settings.json");
         String text = Files.readString(path);
         String left = text.substring(0, (int) (text.length() * part));
@@ -267,7 +267,7 @@ class SettingsFileTest {
                 Set.of(),
                 '/'));
         KnownClusters known = KnownClusters.none().with(List.of(secret)).withOpen(List.of(secret));
-        new SettingsFile(folder).save(Settings.defaults().with(known));
+        new SettingsFile(folder).save(with(Settings.defaults(), known));
         assertThat(folder.resolve("settings.json")).content().doesNotContain("s3cret");
         assertThat(ConnectionsJson.render(List.of(secret))).doesNotContain("s3cret");
     }
@@ -284,5 +284,9 @@ class SettingsFileTest {
                 .isEqualTo(Path.of("/c/e3fx"));
         assertThat(SettingsFile.userFolder(Map.of(), "Mac OS X", home))
                 .isEqualTo(home.resolve("Library/Application Support/e3fx"));
+    }
+
+    private static Settings with(Settings base, KnownClusters clusters) {
+        return new Settings(base.preferences(), base.bounds(), base.dividers(), base.wrapping(), clusters);
     }
 }

@@ -9,6 +9,7 @@ import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.client.transport.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ComparisonViewModelTest {
@@ -38,7 +39,7 @@ class ComparisonViewModelTest {
 
     @Test
     void mergeAdvancesThroughConflictsUntilResolved() {
-        MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m1\nb\nm2\n", "t1\nb\nt2\n", now);
+        MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m1\nb\nm2\n", "t1\nb\nt2\n", Optional.empty(), now);
         merge.go(1);
         assertThat(ready(merge).current()).isEqualTo(1);
         merge.choose(Resolution.MINE);
@@ -53,7 +54,7 @@ class ComparisonViewModelTest {
 
     @Test
     void mergeWithoutConflictsIsResolvedAndEditable() {
-        MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m\nb\n2\n", "1\nb\nt\n", now);
+        MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m\nb\n2\n", "1\nb\nt\n", Optional.empty(), now);
         assertThat(ready(merge).isResolved()).isTrue();
         merge.choose(Resolution.MINE);
         merge.type("typed");
@@ -62,7 +63,7 @@ class ComparisonViewModelTest {
 
     @Test
     void cancelledMergePublishesNoResult() {
-        MergeViewModel merge = new MergeViewModel("a", "b", "c", later);
+        MergeViewModel merge = new MergeViewModel("a", "b", "c", Optional.empty(), later);
         merge.close();
         work.removeFirst().run();
         assertThat(merge.stateProperty().get()).isEqualTo(new MergeViewModel.State.Working());

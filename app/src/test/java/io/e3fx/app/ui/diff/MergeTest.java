@@ -2,8 +2,8 @@ package io.e3fx.app.ui.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.diff.Merge.Choice;
 import io.e3fx.app.ui.diff.Merge.Part;
+import io.e3fx.app.ui.diff.ResolvedMerge.Choice;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -14,21 +14,21 @@ class MergeTest {
 
     @Test
     void mergesChangesToDifferentLines() {
-        Merge merge = Merge.of(BASE, "A\nb\nc\nd\ne\n", "a\nb\nc\nd\nE\nf\n");
+        ResolvedMerge merge = ResolvedMerge.of(BASE, "A\nb\nc\nd\ne\n", "a\nb\nc\nd\nE\nf\n");
         assertThat(merge.conflicts()).isEmpty();
         assertThat(merge.result(List.of())).isEqualTo("A\nb\nc\nd\nE\nf\n");
     }
 
     @Test
     void appliesIdenticalChangeOnce() {
-        Merge merge = Merge.of(BASE, "a\nb\nX\nd\ne\n", "a\nb\nX\nd\ne\n");
+        ResolvedMerge merge = ResolvedMerge.of(BASE, "a\nb\nX\nd\ne\n", "a\nb\nX\nd\ne\n");
         assertThat(merge.conflicts()).isEmpty();
         assertThat(merge.result(List.of())).isEqualTo("a\nb\nX\nd\ne\n");
     }
 
     @Test
     void differentChangesToSameLineConflict() {
-        Merge merge = Merge.of(BASE, "a\nb\nmine\nd\ne\n", "a\nb\ntheirs\nd\ne\nf\n");
+        ResolvedMerge merge = ResolvedMerge.of(BASE, "a\nb\nmine\nd\ne\n", "a\nb\ntheirs\nd\ne\nf\n");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n")));
         assertThat(merge.result(Choice.MINE)).isEqualTo("a\nb\nmine\nd\ne\nf\n");
         assertThat(merge.result(Choice.THEIRS)).isEqualTo("a\nb\ntheirs\nd\ne\nf\n");
@@ -37,20 +37,20 @@ class MergeTest {
 
     @Test
     void removalConflictsWithChange() {
-        Merge merge = Merge.of(BASE, "a\nd\ne\n", "a\nb\nC\nd\ne\n");
+        ResolvedMerge merge = ResolvedMerge.of(BASE, "a\nd\ne\n", "a\nb\nC\nd\ne\n");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("b\nc\n", "", "b\nC\n")));
     }
 
     @Test
     void insertionsAtSamePositionConflict() {
-        Merge merge = Merge.of("", "mine", "theirs");
+        ResolvedMerge merge = ResolvedMerge.of("", "mine", "theirs");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("", "mine", "theirs")));
         assertThat(merge.result(Choice.BOTH)).isEqualTo("mine\ntheirs");
     }
 
     @Test
     void resolvesEachConflictIndependently() {
-        Merge merge = Merge.of(BASE, "1\nb\nc\nd\n2\n", "3\nb\nc\nd\n4\n");
+        ResolvedMerge merge = ResolvedMerge.of(BASE, "1\nb\nc\nd\n2\n", "3\nb\nc\nd\n4\n");
         assertThat(merge.result(List.of(Choice.MINE, Choice.THEIRS))).isEqualTo("1\nb\nc\nd\n4\n");
     }
 
@@ -60,9 +60,10 @@ class MergeTest {
         for (int round = 0; round < 300; round++) {
             String base = lines(random);
             String other = lines(random);
-            assertThat(Merge.of(base, base, other).result(Choice.MINE)).isEqualTo(other);
-            assertThat(Merge.of(base, other, base).result(Choice.THEIRS)).isEqualTo(other);
-            assertThat(Merge.of(base, other, other).conflicts()).isEmpty();
+            assertThat(ResolvedMerge.of(base, base, other).result(Choice.MINE)).isEqualTo(other);
+            assertThat(ResolvedMerge.of(base, other, base).result(Choice.THEIRS))
+                    .isEqualTo(other);
+            assertThat(ResolvedMerge.of(base, other, other).conflicts()).isEmpty();
         }
     }
 
@@ -72,7 +73,7 @@ class MergeTest {
         for (int round = 0; round < 300; round++) {
             String base = lines(random);
             String mine = lines(random);
-            Merge merge = Merge.of(base, mine, lines(random));
+            ResolvedMerge merge = ResolvedMerge.of(base, mine, lines(random));
             for (Part part : merge.parts()) {
                 if (part instanceof Part.Conflict conflict) {
                     assertThat(mine).contains(conflict.mine());
@@ -89,7 +90,8 @@ class MergeTest {
             one.append("one ").append(line).append('\n');
             two.append("two ").append(line).append('\n');
         }
-        assertThat(Merge.of(one.toString(), two.toString(), one.toString()).result(Choice.MINE))
+        assertThat(ResolvedMerge.of(one.toString(), two.toString(), one.toString())
+                        .result(Choice.MINE))
                 .isEqualTo(two.toString());
     }
 

@@ -97,8 +97,10 @@ class MergeTextTest {
         for (int round = 0; round < 300; round++) {
             Merge merge = Merge.of(lines(random), lines(random), lines(random));
             MergeText text = MergeText.of(merge);
-            assertThat(text.chooseOpen(Resolution.MINE).text()).isEqualTo(merge.result(Merge.Choice.MINE));
-            assertThat(text.chooseOpen(Resolution.THEIRS).text()).isEqualTo(merge.result(Merge.Choice.THEIRS));
+            assertThat(text.chooseOpen(Resolution.MINE).text())
+                    .isEqualTo(new ResolvedMerge(merge.parts()).result(ResolvedMerge.Choice.MINE));
+            assertThat(text.chooseOpen(Resolution.THEIRS).text())
+                    .isEqualTo(new ResolvedMerge(merge.parts()).result(ResolvedMerge.Choice.THEIRS));
         }
     }
 

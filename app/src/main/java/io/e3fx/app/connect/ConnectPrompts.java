@@ -1,0 +1,83 @@
+package io.e3fx.app.connect;
+
+import io.e3fx.app.ssh.SshPrompt;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.control.PasswordField;
+import javafx.scene.control.TextArea;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+
+/** Asks for the secrets and host keys that a connection needs. */
+public final class ConnectPrompts {
+
+    private ConnectPrompts() {}
+
+    /** Passes on the connection with its password, or empty if the user cancels. */
+    public static void askPassword(
+            Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> closed) {
+        ConnectForm form = connection.form();
+        String reason = connection.secrets() == Connection.Secrets.KEYCHAIN ? "missing" : "memory";
+        PasswordField password = new PasswordField();
+        password.setId("ask-password");
+        new Form(owner, Icon.CONNECT, texts, "connection.ask", form.user())
+                .paragraph(texts.get("connection.ask." + reason, form.withSshHost(form.addresses())))
+                .input(texts.get("connect.password"), password)
+                .ask(
+                        () -> connection.with(
+                                form.with(password.getText(), form.files().password())),
+                        closed);
+    }
+
+    /** Shows each prompt above the window, or above its open dialog. */
+    public static SshPrompt.Handler sshHandler(Supplier<Window> window, FxMailbox mailbox, Texts texts) {
+        return prompt -> {
+            BlockingQueue<Optional<String>> replies = new ArrayBlockingQueue<>(1);
+            List<Form> shown = new ArrayList<>();
+            mailbox.post(() -> shown.add(ask(topmost(window.get()), prompt, texts, replies::offer)));
+            try {
+                return replies.take();
+            } catch (InterruptedException e) {
+                mailbox.post(() -> shown.forEach(Form::close));
+                throw e;
+            }
+        };
+    }
+
+    private static Window topmost(Window window) {
+        return Window.getWindows().stream()
+                .filter(other -> other instanceof Stage stage && window.equals(stage.getOwner()))
+                .findFirst()
+                .map(ConnectPrompts::topmost)
+                .orElse(window);
+    }
+
+    private static Form ask(Window owner, SshPrompt prompt, Texts texts, Consumer<Optional<String>> replied) {
+        Controls ui = new Controls(texts, "ssh");
+        if (prompt.isHostKey()) {
+            TextArea hostKey = ui.id("host-key", FormArea.readOnly(prompt.message()));
+            hostKey.setPrefRowCount(5);
+            Form form = new Form(owner, Icon.WARNING, texts, "ssh.hostKey", prompt.host());
+            form.widen();
+            form.explicit().input(ui.text("hostKey"), hostKey).ask(() -> SshPrompt.YES, replied);
+            return form;
+        }
+        PasswordField secret = ui.id("secret", new PasswordField());
+        secret.setAccessibleHelp(prompt.message());
+        Form form = new Form(owner, Icon.CONNECT, texts, "ssh.secret", prompt.host());
+        form.onClosed(secret::clear);
+        form.paragraph(prompt.message()).input(ui.text("secret"), secret).ask(secret::getText, replied);
+        return form;
+    }
+}

@@ -11,14 +11,16 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.client.v2.V2Error;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v2.V2Response;
@@ -55,23 +57,14 @@ class ModelArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..client.v2..");
 
-    /**
-     * The compiler inlines constants, so this rule also checks the methods that return an error code. The failure types
-     * are exempt, because they only store the code.
-     */
+    /** The compiler inlines the constants, but only these classes give access to the code of an error. */
     @ArchTest
     static final ArchRule v2ErrorCodesStayInV2Packages = noClasses()
             .that()
             .resideOutsideOfPackage("..v2..")
-            .and()
-            .doNotBelongToAnyOf(EtcdError.class, EtcdException.class)
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(ErrorCode.class)
-            .orShould()
-            .callMethod(EtcdError.class, "errorCode")
-            .orShould()
-            .callMethod(EtcdError.class, "is", int.class);
+            .belongToAnyOf(ErrorCode.class, V2Error.class);
 
     @ArchTest
     static final ArchRule v2NamesStayInV2PackagesAndTheKeyTree = noClasses()
@@ -90,14 +83,19 @@ class ModelArchitectureTest {
             .resideInAPackage("..v2..");
 
     @ArchTest
-    static final ArchRule directoriesStayInV2ListingsAndTreeViews = noClasses()
+    static final ArchRule directoriesStayInV2AndTreePackages = noClasses()
             .that()
+            .resideOutsideOfPackages("..v2..", "..tree..", "io.e3fx.app..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(DirectoryNode.class, DirectoryTree.class);
+
+    @ArchTest
+    static final ArchRule onlyTreeViewsOfTheAppUseDirectories = noClasses()
+            .that()
+            .resideInAPackage("io.e3fx.app..")
+            .and()
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
-            .and(not(named("KeyNode|DirectoryNode")))
-            // These carry v2's stored directories from the adapter to the v2 package of the planner.
-            .and(not(named("Scan|Subtree")))
-            // Listings and watches derive the tree from v3 keys.
-            .and(not(named("V3Keys|DirectoryRead|ChangeStream|EmptyDirectories|Pairs")))
             // A dragged directory becomes a folder.
             .and(not(named("OutgoingFiles")))
             // These show a node of the tree.
@@ -108,8 +106,25 @@ class ModelArchitectureTest {
             .belongToAnyOf(DirectoryNode.class);
 
     @ArchTest
-    static final ArchRule onlyV2ReadsStoredDirectories =
-            noClasses().that().resideOutsideOfPackage("..v2..").should().callMethod(Subtree.class, "directories");
+    static final ArchRule onlyV2ReadsStoredDirectories = noClasses()
+            .that()
+            .resideOutsideOfPackages("..v2..", "..client.tree")
+            .should()
+            .callMethod(DirectoryTree.class, "stored", Subtree.class)
+            .orShould()
+            .callMethod(DirectoryTree.class, "listing");
+
+    /** An own key is a place in a tree, and files are laid out as trees. */
+    @ArchTest
+    static final ArchRule flatCodeIgnoresOwnKeys = noClasses()
+            .that()
+            .resideInAnyPackage("io.e3fx.client.*..", "io.e3fx.keyspace..", "io.e3fx.launcher..")
+            .and()
+            .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
+            .should()
+            .callMethod(Key.class, "isOwn")
+            .orShould()
+            .callMethod(Key.class, "own");
 
     @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()
@@ -125,9 +140,9 @@ class ModelArchitectureTest {
     @ArchTest
     static final ArchRule flatCodeUsesOnlyEntries = noClasses()
             .that()
-            .resideInAnyPackage("..keyspace.formats..", "..app.keys.drafts")
-            .or(named("RangeScan|Planner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
-            .or(named("Plan|FlatDestination|FileImportPlanner|MutationRun|TxnPart"))
+            .resideInAnyPackage("..client.v3.range", "..keyspace.formats..", "..app.keys.drafts")
+            .or(named("PathRead|Planner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
+            .or(named("Plan|FlatDestination|MutationRun|TxnPart"))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(KeyNode.class);

@@ -22,7 +22,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.tls.TlsFiles;
@@ -296,7 +295,7 @@ class V3ConnectionIT {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
         assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
-        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
                 .map(Key::toString)

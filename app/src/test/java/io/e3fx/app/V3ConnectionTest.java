@@ -26,7 +26,6 @@ import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -230,7 +229,7 @@ class V3ConnectionTest {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
         assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
-        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
                 .map(Key::toString)

@@ -62,8 +62,11 @@ class ArchitectureTest {
             maintenance: . transport
             tls: transport
             transport:
-            v2: . auth cluster http kv transport
-            v3: . auth cluster http kv lease maintenance transport v3.rpc
+            tree: . kv
+            v2: . auth cluster http kv transport tree
+            v3: . auth cluster http kv lease maintenance transport v3.range v3.rpc v3.tree
+            v3.range: . kv transport v3.rpc
+            v3.tree: . kv transport tree v3.range v3.rpc
             v3.rpc: . auth http kv transport
             """);
 

@@ -157,7 +157,7 @@ public final class ClusterLeases {
         List<KeyEntry> keys = past.keys().stream()
                 .map(key -> withTtl(key, Optional.ofNullable(ttls.get(key.lease()))))
                 .toList();
-        return new Subtree(keys, List.of(), past.unreadable(), past.omitsHiddenKeys());
+        return new Subtree.Flat(keys, past.unreadable());
     }
 
     private KeyEntry withTtl(KeyEntry key, Optional<Duration> ttl) {

@@ -10,12 +10,14 @@ import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** Passes the values that are read to the {@link KubernetesGuard}, and consults it before each write. Thread-safe. */
@@ -46,6 +48,12 @@ final class GuardedKeys implements KeyAccess {
         Lookup found = keys.list(directory, listing);
         found.node().ifPresent(guard::observe);
         return found;
+    }
+
+    @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return keys.subtree(path, bounds, progress);
     }
 
     @Override

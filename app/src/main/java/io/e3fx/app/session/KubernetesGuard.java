@@ -123,14 +123,14 @@ public final class KubernetesGuard {
             }
             sampleEach(directories, DELETED_DIRECTORY);
         } catch (EtcdException failure) {
-            throw state() == State.GUARDING ? new RejectedException(EtcdError.READ_ONLY) : failure;
+            throw state() == State.GUARDING ? new RejectedException(EtcdError.readOnly()) : failure;
         } catch (InterruptedException _) {
             // The write has not been sent, so report a definite failure instead of an unknown outcome.
             Thread.currentThread().interrupt();
             throw new ClientException(Reason.UNREACHABLE, "interrupted");
         }
         if (state() == State.GUARDING) {
-            throw new RejectedException(EtcdError.READ_ONLY);
+            throw new RejectedException(EtcdError.readOnly());
         }
     }
 

@@ -19,9 +19,9 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v3.V3Client;
-import io.e3fx.keyspace.v2.DirectoryTree;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.testkit.TestCluster;
@@ -170,8 +170,7 @@ public final class KitKeys extends RecordedKeys {
 
     /** All keys and directories, sorted, without v2's hidden keys. */
     public List<String> paths() {
-        return DirectoryTree.of(unchecked(() -> Subtree.read(otherKeys, Key.ROOT, UNBOUNDED, _ -> {})), Key.ROOT)
-                .stream()
+        return DirectoryTree.of(unchecked(() -> otherKeys.subtree(Key.ROOT, UNBOUNDED, _ -> {})), Key.ROOT).stream()
                 .map(KeyNode::key)
                 .filter(key -> !key.isRoot())
                 .sorted()

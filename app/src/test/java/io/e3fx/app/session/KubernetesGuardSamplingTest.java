@@ -100,7 +100,7 @@ class KubernetesGuardSamplingTest {
         Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
 
         assertThatThrownBy(() -> sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
-                .isEqualTo(new RejectedException(EtcdError.READ_ONLY));
+                .isEqualTo(new RejectedException(EtcdError.readOnly()));
         assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))
                         .reply()
                         .isSuccess())

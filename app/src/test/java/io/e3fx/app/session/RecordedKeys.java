@@ -9,6 +9,7 @@ import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v2.DirectoryWalk;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /** Forwards every call unchanged, and records the reads and writes. Thread-safe. */
 public abstract class RecordedKeys implements KeyAccess {
@@ -64,6 +66,14 @@ public abstract class RecordedKeys implements KeyAccess {
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         reads.add(directory.toString());
         return delegate().list(directory, listing);
+    }
+
+    @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return revisions().isEmpty()
+                ? new DirectoryWalk(this).subtree(path, bounds, progress)
+                : delegate().subtree(path, bounds, progress);
     }
 
     @Override

@@ -7,10 +7,11 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
-import io.e3fx.keyspace.v2.DirectoryTree;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ class SubtreeTest {
                 .extracting(KeyNode::key)
                 .containsExactly(Key.of("/a"), Key.of("/a/b"), Key.of("/a/d"), Key.of("/a/b/c"));
         assertThat(subtree.keys()).hasSize(2);
-        assertThat(subtree.directories()).hasSize(2);
+        assertThat(DirectoryTree.stored(subtree)).hasSize(2);
         assertThat(subtree.valueBytes()).isEqualTo(3);
         assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
     }
@@ -49,7 +50,7 @@ class SubtreeTest {
         keys.use(api);
         keys.put("/k", "v");
         assertThat(read("/k", FIVE))
-                .isEqualTo(Subtree.of(List.of(keys.node("/k").orElseThrow())));
+                .isEqualTo(Subtree.of(List.of((KeyEntry) keys.node("/k").orElseThrow())));
     }
 
     @Test
@@ -91,7 +92,7 @@ class SubtreeTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
         List<Integer> seen = new ArrayList<>();
-        assertThatThrownBy(() -> Subtree.read(keys, Key.of("/a"), FIVE, count -> {
+        assertThatThrownBy(() -> keys.subtree(Key.of("/a"), FIVE, count -> {
                     seen.add(count);
                     Thread.currentThread().interrupt();
                 }))
@@ -103,8 +104,7 @@ class SubtreeTest {
     void omitsDirectoryThatIsDeletedDuringTheRead() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
-        Subtree subtree =
-                Subtree.read(keys, Key.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(Key.of("/a/b"))));
+        Subtree subtree = keys.subtree(Key.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(Key.of("/a/b"))));
         assertThat(DirectoryTree.of(subtree, Key.of("/a")))
                 .extracting(KeyNode::key)
                 .containsExactly(Key.of("/a"));
@@ -116,7 +116,7 @@ class SubtreeTest {
         keys.put("/a/b/c", "2");
         Key top = Key.of("/a");
         Subtree subtree = read("/a", FIVE);
-        assertThat(subtree.directories()).isEmpty();
+        assertThat(DirectoryTree.stored(subtree)).isEmpty();
         assertThat(subtree.keys()).extracting(KeyNode::key).containsExactly(Key.of("/a/b/c"), top.own());
         assertThat(DirectoryTree.of(subtree, top))
                 .extracting(KeyNode::key)
@@ -124,6 +124,6 @@ class SubtreeTest {
     }
 
     private Subtree read(String path, Subtree.Bounds bounds) throws Exception {
-        return Subtree.read(keys, Key.of(path), bounds, _ -> {});
+        return keys.subtree(Key.of(path), bounds, _ -> {});
     }
 }

@@ -10,6 +10,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -18,6 +18,7 @@ import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -123,7 +124,7 @@ class PlanRunTest {
         keys.put("/a/d/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
-        assertThat(plan.directories().items()).isEmpty();
+        assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
         assertThat(plan.isPlain()).isFalse();
         assertThat(PlanRows.of(plan))
                 .extracting(PlanItem::target)

@@ -67,7 +67,7 @@ public final class EndpointRotation {
      */
     public <T> T execute(boolean isRead, Call<T> request) throws EtcdException, InterruptedException {
         if (!isRead && !writing.allowsWrites()) {
-            throw new RejectedException(EtcdError.READ_ONLY, endpoints.getFirst());
+            throw new RejectedException(EtcdError.readOnly(), endpoints.getFirst());
         }
         List<Attempt> attempts = new ArrayList<>();
         Exception last = null;

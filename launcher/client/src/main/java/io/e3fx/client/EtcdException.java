@@ -81,15 +81,9 @@ public abstract sealed class EtcdException extends Exception
         return this instanceof RejectedException rejected && rejected.error().needsLogin();
     }
 
-    /**
-     * Whether the password may be missing or wrong. This is uncertain for an HTTP 401 with an error code, which can
-     * also mean a missing permission.
-     */
+    /** Whether the password may be missing or wrong. */
     public final boolean mayNeedLogin() {
-        return needsLogin()
-                || (is(Reason.PERMISSION_DENIED)
-                        && this instanceof RejectedException rejected
-                        && rejected.error().errorCode().isPresent());
+        return this instanceof RejectedException rejected && rejected.error().mayNeedLogin();
     }
 
     /** Whether the same request may soon succeed. */

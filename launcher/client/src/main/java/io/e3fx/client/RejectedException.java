@@ -2,7 +2,6 @@ package io.e3fx.client;
 
 import io.e3fx.client.transport.Endpoint;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The request was rejected by the rules of the API. Nothing was changed, and a retry would be rejected too. */
@@ -28,13 +27,8 @@ public final class RejectedException extends EtcdException {
     }
 
     public static RejectedException notFound(Key key) {
-        return new RejectedException(new EtcdError(
-                Reason.NOT_FOUND,
-                404,
-                OptionalInt.empty(),
-                "Key not found",
-                Optional.of(key.toString()),
-                OptionalLong.empty()));
+        return new RejectedException(new EtcdError.Plain(
+                Reason.NOT_FOUND, 404, "Key not found", Optional.of(key.toString()), OptionalLong.empty()));
     }
 
     public EtcdError error() {

@@ -101,7 +101,8 @@ class KeyAccessTest {
     void readOnlyConnectionSendsNoWrite(ApiVersion api) {
         KeyAccess keys = connect(api, kit.options().withWriting(() -> false));
 
-        assertThat(keys.write(CREATE)).isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.READ_ONLY)));
+        assertThat(keys.write(CREATE))
+                .isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.readOnly())));
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
     }
 

@@ -90,9 +90,7 @@ class RecordedResponsesTest {
     }
 
     private static JsonObject toJson(EtcdError error) {
-        JsonObject all = JsonObject.EMPTY
-                .with("errorCode", error.errorCode().orElseThrow())
-                .with("message", error.message());
+        JsonObject all = JsonObject.EMPTY.with("errorCode", ErrorCode.of(error)).with("message", error.message());
         return (error.cause().isPresent() ? all.with("cause", error.cause().get()) : all)
                 .with("index", error.etcdIndex().orElseThrow());
     }

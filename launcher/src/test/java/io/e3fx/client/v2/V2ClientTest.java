@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.Key;
@@ -196,13 +195,8 @@ class V2ClientTest {
             RejectedException rejected = catchThrowableOfType(RejectedException.class, () -> client.get("/foo"));
 
             assertThat(rejected.error())
-                    .isEqualTo(new EtcdError(
-                            EtcdException.Reason.NOT_FOUND,
-                            404,
-                            OptionalInt.of(100),
-                            "Key not found",
-                            Optional.of("/foo"),
-                            OptionalLong.of(7)));
+                    .isEqualTo(new V2Error(404, 100, "Key not found", Optional.of("/foo"), OptionalLong.of(7)));
+            assertThat(rejected.reason()).isEqualTo(EtcdException.Reason.NOT_FOUND);
             assertThat(rejected).hasMessage("100: Key not found (/foo) [7]");
             assertThat(rejected.endpoint()).contains(member.endpoint());
         }
@@ -307,8 +301,7 @@ class V2ClientTest {
             OutcomeUnknownException unknown =
                     catchThrowableOfType(OutcomeUnknownException.class, () -> client.set("/foo", "bar"));
 
-            assertThat(unknown.error().orElseThrow().is(ErrorCode.RAFT_INTERNAL))
-                    .isTrue();
+            assertThat(ErrorCode.of(unknown.error().orElseThrow())).isEqualTo(ErrorCode.RAFT_INTERNAL);
             assertThat(other.requests()).isEmpty();
         }
     }

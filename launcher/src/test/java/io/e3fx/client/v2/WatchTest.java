@@ -140,8 +140,7 @@ class WatchTest {
             assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")).from(1), LONG))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
-                            e -> assertThat(e.error().is(ErrorCode.EVENT_INDEX_CLEARED))
-                                    .isTrue());
+                            e -> assertThat(ErrorCode.of(e.error())).isEqualTo(ErrorCode.EVENT_INDEX_CLEARED));
         }
     }
 

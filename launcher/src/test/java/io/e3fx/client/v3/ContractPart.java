@@ -7,6 +7,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.v2.ErrorCode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A group of tests of the {@link ClientContract}. Each test starts without v3 keys, leases or users, but with history. */
@@ -38,6 +39,6 @@ interface ContractPart {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         RejectedException.class,
-                        rejected -> assertThat(rejected.error().errorCode()).hasValue(code));
+                        rejected -> assertThat(ErrorCode.of(rejected.error())).isEqualTo(code));
     }
 }

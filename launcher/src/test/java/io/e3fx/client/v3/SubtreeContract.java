@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreeSink;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ interface SubtreeContract extends ContractPart {
         }
     }
 
-    class Collected implements Scan.Sink {
+    class Collected implements TreeSink {
         final List<KeyNode> nodes = new ArrayList<>();
 
         @Override

@@ -2,10 +2,10 @@ package io.e3fx.app.keys.events;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.DirectoryNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

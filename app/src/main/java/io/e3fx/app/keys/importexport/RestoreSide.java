@@ -54,7 +54,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<Key> paths, S
         int nodes = 0;
         long bytes = 0;
         for (Key path : paths) {
-            Subtree read = Subtree.read(source.keys(), path, bounds, _ -> {});
+            Subtree read = source.keys().subtree(path, bounds, _ -> {});
             nodes += read.size(path);
             bytes += read.valueBytes();
             bounds.check(nodes, bytes);

@@ -3,14 +3,14 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.files.Folders;
 import io.e3fx.keyspace.formats.UserFiles;
-import io.e3fx.keyspace.v2.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -66,7 +66,7 @@ public final class OutgoingFiles {
 
     private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
         try {
-            return Optional.of(Subtree.read(keys, path, BOUNDS, _ -> {}))
+            return Optional.of(keys.subtree(path, BOUNDS, _ -> {}))
                     .filter(subtree -> subtree.keys().stream()
                             .flatMap(node -> node.value().stream())
                             .noneMatch(LostBytes::areIn));

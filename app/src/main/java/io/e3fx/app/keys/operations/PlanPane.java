@@ -5,7 +5,7 @@ import static io.e3fx.app.ui.RequestDialog.message;
 import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.destination.PlanItem;

@@ -1,18 +1,17 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.v2.DirectoryTree;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Converts between plans and the rows of a tree, where a directory stands for a prefix. Stateless. */
 public final class PlanRows {
@@ -21,8 +20,7 @@ public final class PlanRows {
     /** The preview of a transfer: its keys and their directories, each before its contents. */
     public static List<PlanItem<?>> of(Plan plan) {
         Map<Key, PlanItem<?>> planned = new HashMap<>();
-        Stream.concat(plan.directories().items().stream(), plan.puts().stream())
-                .forEach(item -> planned.put(item.source().key(), item));
+        plan.targets().items().forEach(item -> planned.put(item.source().key(), item));
         return plan.sources().stream()
                 .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()
                         .filter(node -> node instanceof DirectoryNode || planned.containsKey(node.key()))

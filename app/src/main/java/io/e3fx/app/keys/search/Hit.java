@@ -2,8 +2,8 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.DirectoryNode;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;

@@ -3,12 +3,13 @@ package io.e3fx.app.keys.search;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreeSink;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,11 +69,11 @@ final class NameCache {
     }
 
     /** Reports all names, in no particular order and without values. Blocks. */
-    Scan.Coverage scan(Scan.Sink sink) throws EtcdException, InterruptedException {
+    Scan.Coverage scan(TreeSink sink) throws EtcdException, InterruptedException {
         return start(sink).run();
     }
 
-    private synchronized Read start(Scan.Sink sink) {
+    private synchronized Read start(TreeSink sink) {
         if (coverage.isEmpty() && keys.revisions().isEmpty()) {
             // A v2 scan cannot be resumed.
             pages.clear();
@@ -112,16 +113,16 @@ final class NameCache {
     }
 
     /** One scan, from a copy of the state. */
-    private final class Read implements Scan.Sink {
+    private final class Read implements TreeSink {
         private final int id = generation;
         private final List<byte[]> cached = List.copyOf(pages);
         private final Map<Bytes, Long> changed = new HashMap<>(changes);
         private final Bytes after = last;
         private final Optional<Scan.Coverage> known = coverage;
         private final List<KeyNode> received = new ArrayList<>();
-        private final Scan.Sink sink;
+        private final TreeSink sink;
 
-        Read(Scan.Sink sink) {
+        Read(TreeSink sink) {
             this.sink = sink;
         }
 

@@ -6,13 +6,14 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreeSink;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Collects the keys that match a query, without retaining their values. Run once, by one thread; any thread may read the hits. */
-final class Search implements Scan.Sink {
+final class Search implements TreeSink {
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;
     /** The keys of one request for a typed path. */

@@ -14,7 +14,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ public final class V2ErrorTexts {
 
     /** The bundle key of a complete message, whose argument is the error's cause. */
     public static Optional<String> message(EtcdError error) {
-        int code = error.errorCode().orElse(0);
+        int code = ErrorCode.of(error);
         return switch (code) {
             case ErrorCode.COMPARE_FAILED,
                     ErrorCode.NOT_A_FILE,
@@ -24,7 +24,7 @@ public final class V2ErrorTexts {
 
     /** The name of the advice that follows the server's own message. */
     public static Optional<String> nextStep(EtcdError error) {
-        return switch (error.errorCode().orElse(0)) {
+        return switch (ErrorCode.of(error)) {
             case 106, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 403, 404 -> Optional.of("FIX_REQUEST");
             case 211, 212 -> Optional.of("FIX_REFRESH");
             case 103, 109 -> Optional.of("CHECK_MEMBERS");

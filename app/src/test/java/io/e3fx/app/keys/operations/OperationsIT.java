@@ -18,7 +18,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.Write;
@@ -367,7 +366,7 @@ abstract class OperationsIT {
         for (String directory : directories) {
             Key path = Key.of(directory);
             if (assertDoesNotThrow(() -> keys.findInTree(path)).isPresent()) {
-                assertDoesNotThrow(() -> Subtree.read(keys, path, LIMITS.planned(), _ -> {}))
+                assertDoesNotThrow(() -> keys.subtree(path, LIMITS.planned(), _ -> {}))
                         .keys()
                         .forEach(node -> node.value()
                                 .ifPresent(value -> values.put(node.key().text(), value.text())));

@@ -7,13 +7,12 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.client.v2.V2Error;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,20 +70,15 @@ class FailureMessagesTest {
     }
 
     private String message(String line) {
-        OptionalInt code = Character.isDigit(line.charAt(0))
-                ? OptionalInt.of(Integer.parseInt(line.substring(0, 3)))
-                : OptionalInt.empty();
-        Reason reason = switch (code.orElse(0)) {
-            case ErrorCode.KEY_NOT_FOUND -> Reason.NOT_FOUND;
-            case ErrorCode.UNAUTHORIZED -> Reason.PERMISSION_DENIED;
-            case ErrorCode.EVENT_INDEX_CLEARED -> Reason.COMPACTED;
-            default ->
-                Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
-                                .anyMatch(line::contains)
-                        ? Reason.PERMISSION_DENIED
-                        : Reason.REJECTED;
-        };
-        return failureMessages.apply(new RejectedException(new EtcdError(
-                reason, 400, code, line.replaceFirst("^\\d+ ", ""), Optional.of("/a"), OptionalLong.empty())));
+        Reason reason = Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
+                        .anyMatch(line::contains)
+                ? Reason.PERMISSION_DENIED
+                : Reason.REJECTED;
+        Optional<String> cause = Optional.of("/a");
+        EtcdError error = Character.isDigit(line.charAt(0))
+                ? new V2Error(
+                        400, Integer.parseInt(line.substring(0, 3)), line.substring(4), cause, OptionalLong.empty())
+                : new EtcdError.Plain(reason, 400, line, cause, OptionalLong.empty());
+        return failureMessages.apply(new RejectedException(error));
     }
 }

@@ -9,12 +9,14 @@ import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /** A base for stubs: every request that is not overridden fails the test. */
 public class UnsupportedKeys implements KeyAccess {
@@ -26,6 +28,12 @@ public class UnsupportedKeys implements KeyAccess {
     @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected listing");
+    }
+
+    @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected scan");
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.e3fx.client.admin;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.MemberFault.Effect;
@@ -40,7 +39,7 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
         this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
-        this.failover = new Failover(List.of(member), transport, (_, response) -> response.error(_ -> Reason.REJECTED));
+        this.failover = new Failover(List.of(member), transport, (_, response) -> response.error());
     }
 
     /**

@@ -11,10 +11,9 @@ import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 
 /**
@@ -68,24 +67,24 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
     }
 
-    /**
-     * Parses the body as an etcd API error; absent if it is not JSON.
-     *
-     * @param reasons interprets the error code
-     */
-    public Optional<EtcdError> error(IntFunction<Reason> reasons) throws IOException {
+    /** Parses the body as an etcd API error; absent if it is not JSON. */
+    public Optional<EtcdError> error() throws IOException {
+        return error((plain, _) -> plain);
+    }
+
+    /** As {@link #error()}, with a decoder for the fields that only one API has. */
+    public Optional<EtcdError> error(BiFunction<EtcdError, JsonObject, EtcdError> decoder) throws IOException {
         if (!isJson()) {
             return Optional.empty();
         }
         return Optional.of(object(MAX_TEXT_BYTES, json -> {
-            Optional<Integer> code = json.get("errorCode", Integer.class);
-            return new EtcdError(
-                    code.map(reasons::apply).orElse(Reason.REJECTED),
+            EtcdError plain = new EtcdError.Plain(
+                    Reason.REJECTED,
                     status,
-                    code.map(OptionalInt::of).orElseGet(OptionalInt::empty),
                     json.require("message", String.class),
                     json.get("cause", String.class),
                     json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty));
+            return decoder.apply(plain, json);
         }));
     }
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
  * The keys of one cluster. All methods block. A read throws, and is cancelled by interruption. A write returns its outcome,
@@ -38,6 +39,15 @@ public interface KeyAccess {
 
     /** Streams the entries of ranges, page by page. */
     Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException;
+
+    /**
+     * Scans the entries at and below a path into memory.
+     *
+     * @param progress receives the number of entries so far, after each page
+     * @throws EtcdException with {@code NOT_FOUND} if nothing is at or below a path other than the root, and with
+     *     {@code TOO_LARGE} as soon as the bounds are exceeded, even in the middle of a response
+     */
+    Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
     List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * What a row of the key tree, an event or a write outcome refers to. Code that handles only keys uses {@link KeyEntry}.
  * Immutable.
  */
-public sealed interface KeyNode permits KeyEntry, DirectoryNode {
+public interface KeyNode {
 
     Key key();
 

@@ -35,14 +35,6 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
         NAMES
     }
 
-    /** What the v2 adapter cannot express as entries. */
-    public enum Omission {
-        EMPTY_DIRECTORY,
-        DIRECTORY_TTL,
-        /** A directory was deleted after it was reported, before its contents were read. */
-        DELETED
-    }
-
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
     public interface Sink {
         /**
@@ -52,19 +44,10 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
          */
         void entry(KeyEntry entry) throws EtcdException;
 
-        /**
-         * Receives a directory that v2 stores, so that a copy can keep it. A subdirectory comes before its contents, and a
-         * path of the scan after its children.
-         */
-        default void directory(DirectoryNode directory) throws EtcdException {}
-
         /** Whether to read the TTL of this entry, which may cost one request per lease. */
         default boolean wantsTtl(KeyEntry entry) {
             return true;
         }
-
-        /** Reports something at a path that the entries do not convey. */
-        default void omitted(Key path, Omission omission) {}
 
         /** Called after each page. The next one is not requested until this returns. */
         default void pageEnded(Page page) throws InterruptedException {}

@@ -54,7 +54,7 @@ final class BoundedCount implements Listing {
         try {
             var _ = member.list(directory, this);
         } catch (RejectedException rejected) {
-            if (!rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+            if (!rejected.is(EtcdException.Reason.NOT_FOUND)) {
                 throw rejected;
             }
         }

@@ -10,7 +10,6 @@ import io.e3fx.client.kv.WatchStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -48,10 +47,9 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
     }
 
     private static EtcdError cleared(long since, long until) {
-        return new EtcdError(
-                EtcdException.Reason.COMPACTED,
+        return new V2Error(
                 BAD_REQUEST,
-                OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED),
+                ErrorCode.EVENT_INDEX_CLEARED,
                 "The events since that index cannot be replayed individually",
                 Optional.of(since + ", now " + until),
                 OptionalLong.of(until));

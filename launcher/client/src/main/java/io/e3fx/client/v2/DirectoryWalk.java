@@ -4,13 +4,16 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.TreeSink;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntConsumer;
 
 /**
  * Scans a v2 store depth first, with one directory per page. Subdirectories are visited from last to first, which is the order
@@ -47,6 +51,21 @@ public final class DirectoryWalk {
         return new Scan.Coverage(OptionalLong.empty(), unreadable, hasListed);
     }
 
+    /** Implements {@link KeyAccess#subtree}. Fails if any part is unreadable. */
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        SubtreeCollector collector = new SubtreeCollector(path, bounds, progress);
+        Scan.Coverage coverage = read(Scan.subtree(path), collector);
+        DirectoryTree tree = new DirectoryTree(collector.existing(), coverage.omitsHiddenKeys());
+        progress.accept(tree.listing().size());
+        return hasListed ? tree : Subtree.of(tree.keys());
+    }
+
+    /** Returns the sink if it wants directories, and otherwise one that ignores them. */
+    private static TreeSink forDirectories(Scan.Sink sink) {
+        return sink instanceof TreeSink tree ? tree : sink::entry;
+    }
+
     /** Reports one node and its children. Returns the subdirectories in reverse visiting order. */
     private List<Key> visit(Key path, boolean isTop, Scan scan, Scan.Sink sink)
             throws EtcdException, InterruptedException {
@@ -54,7 +73,7 @@ public final class DirectoryWalk {
         Response response = new Response(sink, scan.wantsValues());
         Optional<KeyNode> node = list(path, response, isBelow);
         if (!isTop && !isBelow && node.filter(DirectoryNode.class::isInstance).isEmpty()) {
-            sink.omitted(path, Scan.Omission.DELETED);
+            forDirectories(sink).omitted(path, TreeSink.Omission.DELETED);
         }
         if (node.isEmpty()) {
             if (isTop && !isBelow) {
@@ -64,12 +83,13 @@ public final class DirectoryWalk {
         } else if (node.get() instanceof DirectoryNode directory) {
             hasListed = true;
             if (isTop && !isBelow && directory.key().equals(path)) {
-                sink.directory(directory);
+                forDirectories(sink).directory(directory);
             }
             if (response.isEmpty || directory.expires()) {
-                sink.omitted(
-                        directory.key(),
-                        response.isEmpty ? Scan.Omission.EMPTY_DIRECTORY : Scan.Omission.DIRECTORY_TTL);
+                forDirectories(sink)
+                        .omitted(
+                                directory.key(),
+                                response.isEmpty ? TreeSink.Omission.EMPTY_DIRECTORY : TreeSink.Omission.DIRECTORY_TTL);
             }
         } else if (!isBelow && node.get() instanceof KeyEntry entry) {
             sink.entry(entry);
@@ -132,12 +152,11 @@ public final class DirectoryWalk {
         public void child(KeyNode child) {
             isEmpty = false;
             try {
-                switch (child) {
-                    case KeyEntry entry -> sink.entry(entry);
-                    case DirectoryNode directory -> {
-                        directories.add(directory.key());
-                        sink.directory(directory);
-                    }
+                if (child instanceof KeyEntry entry) {
+                    sink.entry(entry);
+                } else if (child instanceof DirectoryNode directory) {
+                    directories.add(directory.key());
+                    forDirectories(sink).directory(directory);
                 }
             } catch (EtcdException failure) {
                 throw new SinkException(failure);

@@ -1,11 +1,11 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.DirectoryNode;
 
 /** A write of a v2 directory. */
 public sealed interface DirectoryWrite extends Write.Extension {

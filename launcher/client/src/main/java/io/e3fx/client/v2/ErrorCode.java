@@ -1,12 +1,11 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdError;
-import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.http.Response;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The v2 API error codes that callers need to distinguish. */
@@ -28,22 +27,16 @@ public final class ErrorCode {
 
     private ErrorCode() {}
 
-    public static Reason reason(int code) {
-        return switch (code) {
-            case KEY_NOT_FOUND -> Reason.NOT_FOUND;
-            case UNAUTHORIZED -> Reason.PERMISSION_DENIED;
-            case RAFT_INTERNAL -> Reason.NO_QUORUM;
-            case EVENT_INDEX_CLEARED -> Reason.COMPACTED;
-            default -> Reason.REJECTED;
-        };
+    /** Returns the code of an error, or 0 if it has none. */
+    public static int of(EtcdError error) {
+        return error instanceof V2Error coded ? coded.code() : 0;
     }
 
     /** The error for both a wrong password and a missing permission. */
     public static EtcdError unauthorized() {
-        return new EtcdError(
-                Reason.PERMISSION_DENIED,
+        return new V2Error(
                 HTTP_UNAUTHORIZED,
-                OptionalInt.of(UNAUTHORIZED),
+                UNAUTHORIZED,
                 "The request requires user authentication",
                 Optional.of("Insufficient credentials"),
                 OptionalLong.empty());
@@ -53,6 +46,13 @@ public final class ErrorCode {
         // A response to HEAD has no body.
         return request.method() == Request.Method.HEAD && response.status() == HTTP_UNAUTHORIZED
                 ? Optional.of(unauthorized())
-                : response.error(ErrorCode::reason);
+                : response.error(ErrorCode::withCode);
+    }
+
+    private static EtcdError withCode(EtcdError plain, JsonObject json) {
+        return json.get("errorCode", Integer.class)
+                .<EtcdError>map(code ->
+                        new V2Error(plain.httpStatus(), code, plain.message(), plain.cause(), plain.etcdIndex()))
+                .orElse(plain);
     }
 }

@@ -8,7 +8,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
@@ -20,16 +19,19 @@ import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.DirectoryNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /** Adapts the v2 API to the v3 model: guards become conditions, and failed conditions become conflicts. Thread-safe. */
 final class V2Keys implements KeyAccess {
@@ -71,17 +73,23 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return new DirectoryWalk(this).subtree(path, bounds, progress);
+    }
+
+    @Override
     public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
         return new DirectoryWalk(this).read(scan, sink);
     }
 
-    /** A v2 listing omits no values. */
     @Override
     public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
         Reply<KeyCount> reply = client.count(directory);
         return new Counted(reply.value(), reply.etcdIndex().orElse(0));
     }
 
+    /** A v2 listing omits no values. */
     @Override
     public List<KeyEntry> readAll(List<Key> keys) {
         return List.of();
@@ -170,10 +178,10 @@ final class V2Keys implements KeyAccess {
             if (isMissing(error)) {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
             }
-            if (error.is(ErrorCode.COMPARE_FAILED)) {
+            if (ErrorCode.of(error) == ErrorCode.COMPARE_FAILED) {
                 return Optional.of(new WriteOutcome.Conflict(key, get(key)));
             }
-            if (error.is(ErrorCode.KEY_EXISTS)) {
+            if (ErrorCode.of(error) == ErrorCode.KEY_EXISTS) {
                 return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
@@ -189,7 +197,7 @@ final class V2Keys implements KeyAccess {
      * and a request for that altered name finds nothing although the key exists.
      */
     private static boolean isMissing(EtcdError error) {
-        return error.is(ErrorCode.KEY_NOT_FOUND)
+        return ErrorCode.of(error) == ErrorCode.KEY_NOT_FOUND
                 && error.cause().map(Bytes::of).filter(LostBytes::areIn).isEmpty();
     }
 

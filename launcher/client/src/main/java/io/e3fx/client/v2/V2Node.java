@@ -2,9 +2,9 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.DirectoryNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.LeaseRevokeRequest;

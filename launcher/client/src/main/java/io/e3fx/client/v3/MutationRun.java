@@ -15,6 +15,7 @@ import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
@@ -250,7 +251,7 @@ final class MutationRun {
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
                     ? Optional.of(
-                            new WriteOutcome.Conflict(write.key(), found.map(pair -> Pairs.key(write.key(), pair))))
+                            new WriteOutcome.Conflict(write.key(), found.map(pair -> TreeNodes.of(write.key(), pair))))
                     : Optional.empty();
         }
         return Optional.of(

@@ -9,29 +9,28 @@ import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v3.range.RangeReader;
+import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.ResponseOp;
-import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One read of past changes from one member, with a watch that starts at an earlier revision. Confined to one thread.
@@ -42,12 +41,6 @@ import java.util.regex.Pattern;
  */
 final class PastChanges {
 
-    /** Opens watches. */
-    interface Opening {
-        /** Opens a watch for all changes of the range from this revision on. */
-        ChangeStream open(ByteRange range, long since) throws EtcdException, InterruptedException;
-    }
-
     /** How long to wait for a watch response. etcd syncs watchers every 100 ms; busy members take longer. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
@@ -57,23 +50,14 @@ final class PastChanges {
      */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
-    /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
-    private static final int BATCH_REVISIONS = 1000;
-
     /** etcd's default {@code --max-txn-ops}. */
     private static final int MAX_TXN_OPS = 128;
 
     /** The revision of an empty store. The first change gets the next revision. */
     private static final long EMPTY_REVISION = 1;
 
-    private static final long PROGRESS_WATCH_ID = -1;
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
-
-    /** Before this version a progress notification could overtake the events of an unsynced watcher. */
-    private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
-
     private final V3Calls calls;
-    private final Opening opening;
+    private final Watch place;
     private final long newest;
     private final long maxRevisions;
     private final Consumer<? super Event> sink;
@@ -87,16 +71,16 @@ final class PastChanges {
      *
      * @param calls sends requests to a member that has applied {@code newest}
      */
-    PastChanges(V3Calls calls, Opening opening, long newest, long maxRevisions, Consumer<? super Event> sink) {
+    PastChanges(V3Calls calls, Watch place, long newest, long maxRevisions, Consumer<? super Event> sink) {
         this.calls = calls;
-        this.opening = opening;
+        this.place = place;
         this.newest = newest;
         this.maxRevisions = maxRevisions;
         this.sink = sink;
     }
 
     /** Delivers the changes that the user may read. */
-    Coverage read(Watch place) throws EtcdException, InterruptedException {
+    Coverage read() throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(place.key().bytes());
         ByteRange below = ByteRange.below(Pairs.bytes(place.key().prefix()));
         List<ByteRange> ranges = place.scope() == Watch.Scope.KEY ? List.of(ByteRange.only(name)) : ranges(name, below);
@@ -134,13 +118,13 @@ final class PastChanges {
     private boolean read(ByteRange range, Predicate<ByteString> isWanted) throws EtcdException, InterruptedException {
         seen = before();
         OptionalLong last = lastChange(range);
-        boolean requestsProgress = last.isEmpty() && hasOrderedProgress(calls);
+        boolean requestsProgress = last.isEmpty() && RangeWatch.hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
             // Start one revision early, to detect a compaction at the first wanted revision, which would have dropped
             // its deletions and previous values. After a full batch, the overlap also guarantees that the new watch
             // gets a response.
             long start = seen;
-            try (ChangeStream stream = opening.open(range, start)) {
+            try (RangeWatch stream = RangeWatch.open(calls, List.of(range), place, start)) {
                 follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {
@@ -155,7 +139,7 @@ final class PastChanges {
 
     /** Advances {@link #seen} until the watch has caught up, is compacted or times out. */
     private void follow(
-            ChangeStream stream,
+            RangeWatch stream,
             ByteRange range,
             OptionalLong last,
             boolean requestsProgress,
@@ -184,7 +168,7 @@ final class PastChanges {
     }
 
     /** Delivers all fragments of one response, and returns the revision up to which all changes have been delivered. */
-    private long deliver(ChangeStream stream, WatchResponse first, Predicate<ByteString> isWanted)
+    private long deliver(RangeWatch stream, WatchResponse first, Predicate<ByteString> isWanted)
             throws EtcdException, InterruptedException {
         long revision = 0;
         int revisions = 0;
@@ -196,7 +180,7 @@ final class PastChanges {
                 revisions += pair.getModRevision() > revision ? 1 : 0;
                 revision = pair.getModRevision();
                 if (revision > seen && isWanted.test(pair.getKey())) {
-                    sink.accept(Pairs.event(calls.path(pair.getKey()), event));
+                    sink.accept(TreeNodes.event(calls.path(pair.getKey()), event));
                 }
             }
             if (!fragment.getFragment()) {
@@ -204,15 +188,12 @@ final class PastChanges {
             }
             fragment = stream.response().orElseThrow(() -> endedEarly(stream));
         }
-        return isSynced(first, revisions) ? Math.max(revision, first.getHeader().getRevision()) : revision;
+        return RangeWatch.isSynced(first, revisions)
+                ? Math.max(revision, first.getHeader().getRevision())
+                : revision;
     }
 
-    /** Whether a response with the given number of revisions includes all events up to its header's revision. */
-    static boolean isSynced(WatchResponse response, int revisions) {
-        return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
-    }
-
-    private static UnavailableException endedEarly(ChangeStream stream) {
+    private static UnavailableException endedEarly(RangeWatch stream) {
         IOException end = new EOFException("the history ended early");
         return new UnavailableException(List.of(Attempt.of(stream.start().endpoint(), end)), end);
     }
@@ -263,29 +244,11 @@ final class PastChanges {
         return OptionalLong.of(seen);
     }
 
-    /** Whether a progress notification of this member means that all earlier events were sent. */
-    static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
-        try {
-            Matcher version = VERSION.matcher(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
-                    .value()
-                    .getVersion());
-            if (!version.lookingAt()) {
-                return false;
-            }
-            int[] parts = new int[ORDERED_PROGRESS_VERSION.length];
-            Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
-            return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
-        } catch (RejectedException _) {
-            // Status may require root.
-            return false;
-        }
-    }
-
     /**
      * Starts a timer thread that closes the watch if no response arrives; interrupt the thread to cancel it. The
      * timeout grows with the number of revisions requested.
      */
-    private Thread timeout(ChangeStream stream, ByteRange range, long since, boolean requestsProgress) {
+    private Thread timeout(RangeWatch stream, ByteRange range, long since, boolean requestsProgress) {
         int steps = Long.SIZE - Long.numberOfLeadingZeros(Math.max(1, maxRevisions / KeyHistory.DEFAULT_REVISIONS));
         return calls.scheduler().start("watch-timeout", () -> {
             try {

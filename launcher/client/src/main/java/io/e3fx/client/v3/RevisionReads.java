@@ -11,6 +11,8 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.v3.range.PageCursor;
+import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;

@@ -24,6 +24,7 @@ import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.GrpcErrors;
@@ -31,6 +32,8 @@ import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.ChangeStream;
+import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
 import io.e3fx.messages.RangeRequest;
@@ -38,13 +41,9 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.TxnRequest;
-import io.e3fx.messages.WatchCreateRequest;
-import io.e3fx.messages.WatchRequest;
-import io.e3fx.messages.WatchResponse;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.net.URI;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -170,9 +169,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
         Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
         Reply<?> now = calls.call(V3Method.RANGE, calls.query());
         // Read from the member that reported the current revision, because another one may lag.
-        V3Client member = via(now.endpoint());
-        PastChanges.Opening opening = (range, since) -> member.watch(List.of(range), place, since, new HashSet<>());
-        return new PastChanges(member.calls, opening, now.etcdIndex().orElse(0), maxRevisions, sink).read(place);
+        return new PastChanges(calls.via(now.endpoint()), place, now.etcdIndex().orElse(0), maxRevisions, sink).read();
     }
 
     @Override
@@ -191,32 +188,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
         long first = since > 0
                 ? since
                 : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-        return watch(readable, Watch.subtree(path), first, directories);
-    }
-
-    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<Key> shown)
-            throws EtcdException, InterruptedException {
-        List<WatchRequest> requests = ranges.stream()
-                .map(range -> WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder()
-                                .setKey(range.key())
-                                .setRangeEnd(range.rangeEnd())
-                                .setStartRevision(since)
-                                .setPrevKv(true))
-                        .build())
-                .toList();
-        V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
-        Reply<WatchResponse> first = opened.first();
-        Reply<Watch> start = new Reply<>(
-                watch,
-                OptionalLong.of(since - 1),
-                first.raftIndex(),
-                first.raftTerm(),
-                first.clusterId(),
-                first.endpoint());
-        ChangeStream stream = new ChangeStream(calls, shown, opened, start, ranges.equals(List.of(ByteRange.ALL)));
-        stream.check(first.value());
-        return stream;
+        RangeWatch watch = RangeWatch.open(calls, readable, Watch.subtree(path), first);
+        return new ChangeStream(calls, directories, watch, readable.equals(List.of(ByteRange.ALL)));
     }
 
     @Override
@@ -350,7 +323,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .setSerializable(true)
                 .build();
         return calls.call(V3Method.RANGE, request)
-                .map(found -> found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair)));
+                .map(found -> found.getKvsList().stream().findFirst().map(pair -> TreeNodes.of(key, pair)));
     }
 
     @Override

@@ -4,10 +4,9 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
@@ -21,11 +20,18 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.v3.range.KeyExpirations;
+import io.e3fx.client.v3.range.PageCursor.Paging;
+import io.e3fx.client.v3.range.RangeReader;
+import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.ChangeStream;
+import io.e3fx.client.v3.tree.DirectoryRead;
+import io.e3fx.client.v3.tree.PathRead;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -37,6 +43,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /** Reads keys by ranges and writes them in guarded transactions. Thread-safe. */
 final class V3Keys implements KeyAccess, Revisions {
@@ -89,74 +96,52 @@ final class V3Keys implements KeyAccess, Revisions {
 
     @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
-        return retries.read(() -> listOnce(directory, listing));
-    }
-
-    private Lookup listOnce(Key path, Listing listing) throws EtcdException, InterruptedException {
-        if (top.equals(Optional.of(path)) && client.refreshPermissions()) {
-            permissionsChanged.run();
-        }
-        boolean isRoot = path.isRoot();
-        listing.begin();
-        boolean mayHaveOwn = !isRoot
-                && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
-        Reply<RangeResponse> reply = calls.call(
-                V3Method.RANGE,
-                mayHaveOwn
-                        ? RangeRequest.newBuilder()
-                                .setKey(Pairs.bytes(path.bytes()))
-                                .setRevision(calls.pinnedRevision())
-                                .build()
-                        : calls.query());
-        Optional<KeyValue> own =
-                mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
-        long revision = reply.etcdIndex().orElse(0);
-        DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
-        if (!path.isOwn()) {
-            for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
-                for (ByteRange range : calls.readableOf(part.range())) {
-                    level.read(range, part.prefix());
-                }
+        return retries.read(() -> {
+            if (top.equals(Optional.of(directory)) && client.refreshPermissions()) {
+                permissionsChanged.run();
             }
-            level.end();
-        }
-        boolean isMarked = own.isPresent() && Pairs.isDirectory(own.get());
-        if (isRoot || isMarked || level.count() > 0) {
-            if (own.isPresent() && !isMarked) {
-                listing.child(listing.wantsValues() ? key(path.own(), own.get()) : Pairs.key(path.own(), own.get()));
-            }
-            return new Lookup(Optional.of(new DirectoryNode(path)), revision);
-        }
-        if (!mayHaveOwn
-                && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
-            throw GrpcErrors.rejected(Reason.PERMISSION_DENIED, "permission denied", path, revision, reply.endpoint());
-        }
-        return new Lookup(own.isPresent() ? Optional.of(key(path, own.get())) : Optional.empty(), revision);
-    }
-
-    private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        return new KeyExpirations(calls).treeNode(path, pair);
-    }
-
-    /** A range of a directory's keys whose child names all follow the same prefix. */
-    private record Part(ByteRange range, ByteString prefix) {
-        /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
-        static List<Part> of(Key directory, ByteString separator) {
-            if (!directory.isRoot()) {
-                ByteString prefix = Pairs.bytes(directory.prefix());
-                return List.of(new Part(ByteRange.below(prefix), prefix));
-            }
-            ByteRange separated = ByteRange.below(separator);
-            return List.of(
-                    new Part(new ByteRange(ByteString.EMPTY, separator), ByteString.EMPTY),
-                    new Part(separated, separator),
-                    new Part(new ByteRange(separated.end(), ByteString.EMPTY), ByteString.EMPTY));
-        }
+            return DirectoryRead.list(calls, directory, listing, directories);
+        });
     }
 
     @Override
     public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        return new RangeScan(calls, retries).read(scan, sink);
+        RangeScan ranges = new RangeScan(calls, retries);
+        if (scan.mode() == Scan.Mode.ONE_REVISION) {
+            ranges.pin();
+        }
+        for (Key path : scan.paths()) {
+            switch (scan.mode()) {
+                case SUBTREE, ONE_REVISION -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).subtree();
+                case BELOW -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).below();
+                case PREFIX_IN_SMALL_PAGES -> ranges.prefix(path.bytes(), Paging.SMALL, scan, sink);
+                case NAMES -> ranges.prefix(path.bytes(), Paging.NAMES, scan, sink);
+            }
+        }
+        return ranges.coverage();
+    }
+
+    @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        List<KeyEntry> entries = new ArrayList<>();
+        Scan.Coverage coverage = scan(Scan.subtree(path), new Scan.Sink() {
+            private long valueBytes;
+
+            @Override
+            public void entry(KeyEntry entry) throws TooLargeException {
+                entries.add(entry);
+                valueBytes += Subtree.valueBytes(entry);
+                bounds.check(entries.size(), valueBytes);
+            }
+
+            @Override
+            public void pageEnded(Scan.Page page) {
+                progress.accept(entries.size());
+            }
+        });
+        progress.accept(entries.size());
+        return new Subtree.Flat(entries, coverage.unreadable());
     }
 
     @Override
@@ -229,7 +214,7 @@ final class V3Keys implements KeyAccess, Revisions {
     @Override
     public long count(Key path) throws EtcdException, InterruptedException {
         return retries.read(() -> client.count(path).value().keys()
-                + (path.isRoot() ? 0 : readAllOnce(List.of(path.own())).size()));
+                + (path.isRoot() ? 0 : readAllOnce(List.of(path)).size()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;

@@ -1,4 +1,4 @@
-/** A client of etcd's v3 API that presents the keys as a tree. */
+/** A client of etcd's v3 API. */
 @NullMarked
 package io.e3fx.client.v3;
 

@@ -11,6 +11,7 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;

@@ -4,7 +4,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.keyspace.task.MutationTask;
@@ -16,13 +15,6 @@ import java.util.function.IntConsumer;
 
 /** The keyspace that a plan writes to, with the restrictions of its API. Reads block. */
 public interface Destination {
-    /**
-     * The current state of a plan's targets.
-     *
-     * @param directories absent if the destination stores none
-     * @param unreadable the ranges with targets that the user may not read
-     */
-    record Targets(List<PlanItem<KeyEntry>> puts, Optional<DirectoryPlan> directories, List<KeyRange> unreadable) {}
 
     /**
      * The keys of a plan, divided into those that are written and those that are skipped.

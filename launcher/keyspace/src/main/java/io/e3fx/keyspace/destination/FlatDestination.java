@@ -56,7 +56,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
                                 .map(item::takenBy)
                                 .orElse(item))
                 .toList();
-        return new Targets(puts, Optional.empty(), unreadable);
+        return new Targets.Flat(puts, unreadable);
     }
 
     @Override

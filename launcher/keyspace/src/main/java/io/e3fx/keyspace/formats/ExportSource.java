@@ -7,6 +7,7 @@ import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.TreeSink;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -20,7 +21,7 @@ import java.util.function.IntConsumer;
  * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread fills
  * it; after that any thread may read.
  */
-public final class ExportSource implements Scan.Sink, AutoCloseable {
+public final class ExportSource implements TreeSink, AutoCloseable {
 
     /**
      * Added to the rank of a key that has the same name as its directory, so that it sorts after the directory's other
@@ -104,7 +105,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     }
 
     @Override
-    public void omitted(Key path, Scan.Omission omission) {
+    public void omitted(Key path, TreeSink.Omission omission) {
         switch (omission) {
             case EMPTY_DIRECTORY -> losses.add(Loss.EMPTY_DIRECTORY, path.toString());
             case DIRECTORY_TTL -> losses.add(Loss.TTL, path.toString());

@@ -54,7 +54,7 @@ public sealed interface DeleteCount {
         Optional<Revisions> revisions = keys.revisions();
         Subtree subtree;
         try {
-            subtree = Subtree.read(keys, directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {});
+            subtree = keys.subtree(directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {});
         } catch (TooLargeException tooLarge) {
             return revisions.isPresent()
                     ? new Exact(Math.toIntExact(revisions.get().count(directory)), 0, false)

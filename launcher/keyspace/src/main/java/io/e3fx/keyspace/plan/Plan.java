@@ -9,13 +9,12 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
-import io.e3fx.keyspace.destination.DirectoryPlan;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
-import io.e3fx.keyspace.v2.V2Directories;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,7 @@ import java.util.stream.Stream;
  * The puts and deletes of one operation, for its preview, its confirmation and its {@link PlanRun}. Immutable.
  *
  * @param sources what a transfer has read, for its preview; empty for other plans
- * @param puts the keys to put; a move deletes each source together with its put
- * @param directories the directories that the source or the destination stores; empty if both use v3
+ * @param targets what to write; a move deletes each source together with its put
  * @param deletes the guarded deletes of keys and prefixes that follow the puts
  * @param deleteCount absent until the plan is {@linkplain #counted counted}
  * @param readAt when the sources were read, for computing remaining TTLs
@@ -39,8 +37,7 @@ import java.util.stream.Stream;
 public record Plan(
         Transfer.Kind kind,
         List<PlanSource> sources,
-        List<PlanItem<KeyEntry>> puts,
-        DirectoryPlan directories,
+        Targets targets,
         List<Write> deletes,
         Optional<DeleteCount> deleteCount,
         OnExisting onExisting,
@@ -59,7 +56,6 @@ public record Plan(
 
     public Plan {
         sources = List.copyOf(sources);
-        puts = List.copyOf(puts);
         deletes = List.copyOf(deletes);
         liveLeases = Set.copyOf(liveLeases);
     }
@@ -80,8 +76,7 @@ public record Plan(
         return new Plan(
                 kind,
                 List.of(),
-                puts,
-                V2Directories.NONE,
+                new Targets.Flat(puts, List.of()),
                 deletes,
                 Optional.empty(),
                 OnExisting.SKIP,
@@ -93,19 +88,18 @@ public record Plan(
     /** Counts the keys that the deletes would remove, for the confirmation. Blocks. */
     public Plan counted(KeyAccess keys) throws EtcdException, InterruptedException {
         Optional<DeleteCount> count = Optional.of(DeleteCount.of(keys, deletes));
-        return new Plan(kind, sources, puts, directories, deletes, count, onExisting, readAt, liveLeases, unreadable);
+        return new Plan(kind, sources, targets, deletes, count, onExisting, readAt, liveLeases, unreadable);
     }
 
     public Plan with(OnExisting policy) {
-        return new Plan(kind, sources, puts, directories, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
+        return new Plan(kind, sources, targets, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
         return new Plan(
                 kind,
                 sources,
-                puts,
-                directories,
+                targets,
                 deletes,
                 deleteCount,
                 onExisting,
@@ -115,13 +109,11 @@ public record Plan(
     }
 
     /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
-    Plan only(Set<Key> targets, List<KeyEntry> deleted) {
-        List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, targets);
+    Plan only(Set<Key> keys, List<KeyEntry> deleted) {
         return new Plan(
                 kind,
                 List.of(),
-                selected,
-                directories.above(selected.stream().map(PlanItem::target).toList()),
+                targets.only(keys),
                 deleted.stream().map(KeyEntry::deleteIfUnchanged).toList(),
                 Optional.empty(),
                 OnExisting.OVERWRITE,
@@ -136,16 +128,20 @@ public record Plan(
      */
     List<KeyEntry> unlisted(Subtree destination) {
         Set<Bytes> listed = Stream.concat(
-                        puts.stream().map(PlanItem::target), directories.targets(TargetState.BLOCKED).stream())
-                .map(Key::bytes)
+                        puts().stream(), targets.items().filter(item -> item.place() == TargetState.BLOCKED))
+                .map(item -> item.target().bytes())
                 .collect(Collectors.toSet());
         return destination.keys().stream()
                 .filter(key -> !listed.contains(key.key().bytes()))
                 .toList();
     }
 
+    public List<PlanItem<KeyEntry>> puts() {
+        return targets.puts();
+    }
+
     public boolean hasTargets() {
-        return !puts.isEmpty() || !directories.items().isEmpty();
+        return targets.items().findAny().isPresent();
     }
 
     /** Whether an existing key prevents the whole plan. */
@@ -174,7 +170,7 @@ public record Plan(
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;
             case IMPORT, FROM_SNAPSHOT ->
-                (int) writtenLeases(puts)
+                (int) writtenLeases(puts())
                         .filter(lease -> !liveLeases.contains(lease))
                         .count();
         };
@@ -200,28 +196,27 @@ public record Plan(
     }
 
     public int keyCount() {
-        return puts.size();
+        return puts().size();
     }
 
-    /** Counts the keys and stored directories whose target is in this state. */
+    /** Counts the items whose target is in this state. */
     public int count(TargetState place) {
-        return countPuts(item -> item.place() == place)
-                + directories.targets(place).size();
+        return (int) targets.items().filter(item -> item.place() == place).count();
     }
 
     private int countPuts(Predicate<PlanItem<KeyEntry>> filter) {
-        return (int) puts.stream().filter(filter).count();
+        return (int) puts().stream().filter(filter).count();
     }
 
     public long valueBytes() {
-        return puts.stream()
+        return puts().stream()
                 .mapToLong(item -> Subtree.valueBytes(item.source()))
                 .sum();
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */
     public List<Key> corrupt() {
-        return puts.stream()
+        return puts().stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
                 .map(KeyEntry::key)
@@ -230,8 +225,8 @@ public record Plan(
 
     /** Whether the plan has one item with no prefix above it, no conflict and no warning, and so needs no preview. */
     public boolean isPlain() {
-        return puts.size() + directories.items().size() == 1
-                && (puts.isEmpty()
+        return targets.items().count() == 1
+                && (puts().isEmpty()
                         || sources.stream().allMatch(source -> source.subtree().prefixCount(source.top()) == 0))
                 && count(TargetState.FREE) == 1
                 && corrupt().isEmpty()

@@ -10,7 +10,6 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -93,7 +92,7 @@ public final class PlanRun implements Job {
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
-        List<Step> steps = new ArrayList<>(plan.directories().steps(puts, task::skip));
+        List<Step> steps = new ArrayList<>(plan.targets().otherSteps(puts, task::skip));
         for (PlanItem<KeyEntry> item : sent) {
             KeyEntry source = item.source();
             Guard guard = vacated.contains(item.target().bytes())
@@ -225,7 +224,7 @@ public final class PlanRun implements Job {
     /** Reads the keys under a modified prefix. If that yields no keys, reports the reason. */
     private List<KeyEntry> currentKeys(Key path, MutationTask task) {
         try {
-            List<KeyEntry> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
+            List<KeyEntry> current = keys.subtree(path, limits.planned(), _ -> checkRunning(task))
                     .keys();
             if (current.isEmpty()) {
                 task.fail(new TaskFailure.PrefixChanged(path));

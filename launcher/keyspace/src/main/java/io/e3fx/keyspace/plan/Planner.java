@@ -14,6 +14,7 @@ import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
@@ -22,7 +23,7 @@ import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
-import io.e3fx.keyspace.v2.V2Directories;
+import io.e3fx.keyspace.v2.V2Targets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -115,7 +116,7 @@ public final class Planner {
             Transfer.Route route = transfer.routes().get(i);
             routed.add(new PlanSource(sources.get(i), route.source(), route.target()));
         }
-        Destination.Targets targets = destination(keys).read(routed);
+        Targets targets = V2Targets.adapt(destination(keys).read(routed), routed);
         Set<Bytes> written = new HashSet<>();
         List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {
@@ -139,8 +140,7 @@ public final class Planner {
         return new Plan(
                 transfer.kind(),
                 routed,
-                puts,
-                targets.directories().orElseGet(() -> V2Directories.flattened(routed)),
+                targets.with(puts),
                 List.of(),
                 Optional.empty(),
                 OnExisting.SKIP,
@@ -238,7 +238,7 @@ public final class Planner {
 
     private static Subtree read(KeyAccess source, Key top, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        Subtree tree = Subtree.read(source, top, bounds, progress);
+        Subtree tree = source.subtree(top, bounds, progress);
         bounds.check(tree.size(top), tree.valueBytes());
         return tree;
     }

@@ -14,6 +14,7 @@ import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -105,6 +107,12 @@ public final class JournaledKeys implements KeyAccess {
     @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         return keys.list(directory, listing);
+    }
+
+    @Override
+    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return keys.subtree(path, bounds, progress);
     }
 
     @Override

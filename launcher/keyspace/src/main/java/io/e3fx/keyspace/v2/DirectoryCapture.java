@@ -6,6 +6,7 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.keyspace.task.UndoRejection;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> reje
     public static DirectoryCapture read(KeyAccess keys, Key directory, Subtree.Bounds bounds) {
         try {
             return new DirectoryCapture(
-                    DirectoryTree.of(Subtree.read(keys, directory, bounds, _ -> {}), directory)
+                    DirectoryTree.of(keys.subtree(directory, bounds, _ -> {}), directory)
                             .reversed(),
                     Optional.empty());
         } catch (TooLargeException _) {

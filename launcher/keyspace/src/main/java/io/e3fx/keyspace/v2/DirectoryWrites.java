@@ -2,13 +2,13 @@ package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -57,7 +57,7 @@ public final class DirectoryWrites {
 
     private static int errorCode(WriteOutcome outcome) {
         return outcome instanceof WriteOutcome.Rejected(RejectedException rejected)
-                ? rejected.error().errorCode().orElse(0)
+                ? ErrorCode.of(rejected.error())
                 : 0;
     }
 }

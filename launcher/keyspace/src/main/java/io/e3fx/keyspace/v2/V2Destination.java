@@ -4,13 +4,14 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
@@ -18,6 +19,7 @@ import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayDeque;
@@ -49,11 +51,11 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 sources.stream().flatMap(V2Destination::directories).toList();
         Map<Key, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
-        return new Targets(
+        return new V2Targets(
                 puts.stream().map(item -> placed(item, existing)).toList(),
-                Optional.of(new V2Directories(
-                        directories.stream().map(item -> placed(item, existing)).toList(), true)),
-                List.of());
+                List.of(),
+                directories.stream().map(item -> placed(item, existing)).toList(),
+                true);
     }
 
     /**
@@ -101,7 +103,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
             EtcdError error = rejected.error();
             Key above = Key.of(error.cause().orElse(""));
             // Other rejections are reported when the target is written.
-            return error.is(ErrorCode.NOT_A_DIRECTORY) && path.ancestors().contains(above)
+            return ErrorCode.of(error) == ErrorCode.NOT_A_DIRECTORY
+                            && path.ancestors().contains(above)
                     ? list(above, Listing.NONE)
                     : Optional.empty();
         }
@@ -129,18 +132,17 @@ public record V2Destination(KeyAccess keys) implements Destination {
             return item;
         }
         boolean isKey = item.source() instanceof KeyEntry;
-        return switch (current) {
-            case KeyEntry entry -> isKey ? item.takenBy(entry) : item.blocked(Blocked.Reason.KEY);
-            case DirectoryNode _ ->
-                isKey
-                        ? item.blocked(Blocked.Reason.DIRECTORY)
-                        : new PlanItem<>(item.source(), target, TargetState.MERGED);
-        };
+        if (current instanceof KeyEntry entry) {
+            return isKey ? item.takenBy(entry) : item.blocked(Blocked.Reason.KEY);
+        }
+        return isKey
+                ? item.blocked(Blocked.Reason.DIRECTORY)
+                : new PlanItem<>(item.source(), target, TargetState.MERGED);
     }
 
     @Override
     public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
-        return Subtree.read(keys, path, COUNTED, progress).keys().size();
+        return keys.subtree(path, COUNTED, progress).keys().size();
     }
 
     /** Tolerates a directory that already exists, because another client may have created it after planning. */

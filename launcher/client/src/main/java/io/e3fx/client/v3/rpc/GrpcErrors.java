@@ -10,7 +10,6 @@ import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -63,10 +62,9 @@ public final class GrpcErrors {
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
     public static RejectedException rejected(
             Reason reason, String message, Key path, long revision, Endpoint endpoint) {
-        EtcdError error = new EtcdError(
+        EtcdError error = new EtcdError.Plain(
                 reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),
-                OptionalInt.empty(),
                 message,
                 Optional.of(path.toString()),
                 OptionalLong.of(revision));

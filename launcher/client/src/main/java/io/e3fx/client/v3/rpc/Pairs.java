@@ -3,7 +3,6 @@ package io.e3fx.client.v3.rpc;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
@@ -13,8 +12,6 @@ import java.util.Optional;
 /** Converts v3 key-values and events to the model that both APIs share. Stateless. */
 public final class Pairs {
 
-    private static final ByteString DIRECTORY_MARK = bytes(KeyEntry.MARKER);
-
     private Pairs() {}
 
     public static ByteString bytes(Bytes bytes) {
@@ -23,19 +20,6 @@ public final class Pairs {
 
     public static Bytes bytes(ByteString bytes) {
         return Bytes.of(bytes.toByteArray());
-    }
-
-    /** Whether the key is a directory marker. */
-    public static boolean isDirectory(KeyValue pair) {
-        return pair.getValue().equals(DIRECTORY_MARK);
-    }
-
-    /** Converts a key with its value. A directory marker becomes a directory. */
-    public static KeyNode key(Key path, KeyValue pair) {
-        if (isDirectory(pair)) {
-            return new DirectoryNode(path, pair.getModRevision());
-        }
-        return withValue(path, pair);
     }
 
     /** Converts a key whose value was not requested. */
@@ -55,20 +39,8 @@ public final class Pairs {
                 pair.getVersion());
     }
 
-    /** A change of one key, without TTLs. */
-    public static Event event(Key path, io.e3fx.messages.Event event) {
-        KeyValue pair = event.getKv();
-        Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv())) : Optional.empty();
-        if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
-            return Event.delete(withoutValue(path, pair), before);
-        }
-        boolean isNew = pair.getCreateRevision() == pair.getModRevision();
-        return isNew ? Event.create(key(path, pair)) : Event.put(key(path, pair), before);
-    }
-
     /**
-     * Builds the event, without TTLs, for a change from {@code before} to {@code after}. Treats a directory marker as
-     * an ordinary key.
+     * Builds the event, without TTLs, for a change from {@code before} to {@code after}.
      */
     public static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
         Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
@@ -83,7 +55,6 @@ public final class Pairs {
         return Event.delete(withoutValue(path, gone), previous);
     }
 
-    /** Converts a key with its value, treating a directory marker as an ordinary key. */
     public static KeyEntry withValue(Key path, KeyValue pair) {
         return node(path, pair, Optional.of(bytes(pair.getValue())));
     }

@@ -1,11 +1,18 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.keyspace.plan.LocalFiles;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.WantedEntries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,11 +70,10 @@ public final class FileImportPlanner {
         bytes = 0;
         List<Subtree> sources = new ArrayList<>();
         for (Transfer.Route route : transfer.routes()) {
-            List<KeyEntry> keys = new ArrayList<>();
-            List<Subtree.StoredDirectory> folders = new ArrayList<>();
+            List<KeyNode> listing = new ArrayList<>();
             Path file = files.get(route.source());
             if (file != null) {
-                add(file, route.source(), 0, keys, folders);
+                add(file, route.source(), 0, listing);
             }
             progress.accept(count);
             if (Thread.interrupted()) {
@@ -76,12 +82,12 @@ public final class FileImportPlanner {
             if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
                 throw new TooLargeException(count);
             }
-            sources.add(new Subtree(keys, folders, List.of(), false));
+            sources.add(new DirectoryTree(listing, false));
         }
         return new WantedEntries(sources, omitted);
     }
 
-    private void add(Path file, Key key, int depth, List<KeyEntry> keys, List<Subtree.StoredDirectory> folders) {
+    private void add(Path file, Key key, int depth, List<KeyNode> listing) {
         if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
             return;
         }
@@ -93,7 +99,8 @@ public final class FileImportPlanner {
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case LocalFiles.Content.Text(String text) -> {
-                    keys.add(new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
+                    listing.add(
+                            new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
                 case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->
@@ -105,10 +112,10 @@ public final class FileImportPlanner {
             omitted.add(key.bytes().text().substring(1));
             return;
         }
-        folders.add(new Subtree.StoredDirectory(key, keys.size() + folders.size()));
+        listing.add(new DirectoryNode(key));
         try (Stream<Path> inside = Files.list(file)) {
             for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
-                add(child, key.child(child.getFileName().toString()), depth + 1, keys, folders);
+                add(child, key.child(child.getFileName().toString()), depth + 1, listing);
             }
         } catch (IOException _) {
             omitted.add(key.bytes().text().substring(1));

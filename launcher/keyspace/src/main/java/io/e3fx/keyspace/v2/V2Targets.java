@@ -1,17 +1,20 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.Destination.Puts;
 import io.e3fx.keyspace.destination.Destination.Step;
-import io.e3fx.keyspace.destination.DirectoryPlan;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,36 +25,52 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The directories of a plan whose source or destination stores them.
+ * The targets of a plan whose source or destination stores directories, which may be empty or have a TTL.
  *
  * @param areWritten false for a v3 destination, where a directory is only a prefix and cannot have a TTL
  */
-public record V2Directories(List<PlanItem<DirectoryNode>> items, boolean areWritten) implements DirectoryPlan {
-    public static final DirectoryPlan NONE = new V2Directories(List.of(), false);
-
-    /** Returns the stored directories of the sources, for a destination that has none. */
-    public static DirectoryPlan flattened(List<PlanSource> sources) {
-        return new V2Directories(
-                sources.stream()
-                        .flatMap(source ->
-                                source.subtree().directories().stream().map(stored -> source.item(stored.node())))
-                        .toList(),
-                false);
+public record V2Targets(
+        List<PlanItem<KeyEntry>> puts,
+        List<KeyRange> unreadable,
+        List<PlanItem<DirectoryNode>> directories,
+        boolean areWritten)
+        implements Targets {
+    /** Adds the directories that the sources store to the targets of a v3 destination. Returns others unchanged. */
+    public static Targets adapt(Targets targets, List<PlanSource> sources) {
+        if (targets instanceof V2Targets) {
+            return targets;
+        }
+        List<PlanItem<DirectoryNode>> stored = sources.stream()
+                .flatMap(source -> DirectoryTree.stored(source.subtree()).map(source::item))
+                .toList();
+        return stored.isEmpty() ? targets : new V2Targets(targets.puts(), targets.unreadable(), stored, false);
     }
 
     @Override
-    public DirectoryPlan above(List<Key> targets) {
-        Set<Key> above =
-                targets.stream().flatMap(target -> target.ancestors().stream()).collect(Collectors.toSet());
-        return new V2Directories(PlanItem.writable(items, above), areWritten);
+    public Targets with(List<PlanItem<KeyEntry>> others) {
+        return new V2Targets(others, unreadable, directories, areWritten);
     }
 
     @Override
-    public List<Step> steps(Puts puts, Consumer<TaskFailure> skip) {
+    public Stream<? extends PlanItem<?>> items() {
+        return Stream.concat(directories.stream(), puts.stream());
+    }
+
+    @Override
+    public Targets only(Set<Key> keys) {
+        List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
+        Set<Key> above = selected.stream()
+                .flatMap(put -> put.target().ancestors().stream())
+                .collect(Collectors.toSet());
+        return new V2Targets(selected, unreadable, PlanItem.writable(directories, above), areWritten);
+    }
+
+    @Override
+    public List<Step> otherSteps(Puts puts, Consumer<TaskFailure> skip) {
         if (areWritten) {
             return writes(puts, skip);
         }
-        items.stream()
+        directories.stream()
                 .filter(item -> item.source().expires())
                 .map(item -> puts.ttl().apply(item.source()).isPresent()
                         ? FlatDestination.ttlUnsupported(item.target())
@@ -65,9 +84,9 @@ public record V2Directories(List<PlanItem<DirectoryNode>> items, boolean areWrit
                 || (item.place() == TargetState.FREE
                         && puts.ttl().apply(item.source()).isPresent());
         List<PlanItem<DirectoryNode>> possible =
-                items.stream().filter(isPossible).toList();
+                directories.stream().filter(isPossible).toList();
         List<PlanItem<DirectoryNode>> skipped =
-                items.stream().filter(isPossible.negate()).toList();
+                directories.stream().filter(isPossible.negate()).toList();
         Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
         Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
         // Report a skipped directory only if none of its contents are reported.

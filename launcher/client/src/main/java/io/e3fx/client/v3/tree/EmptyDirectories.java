@@ -1,9 +1,10 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
@@ -97,7 +98,7 @@ final class EmptyDirectories {
     }
 
     private static Event uncovered(Key path, KeyValue pair, long revision) {
-        return Event.put(Pairs.key(path, pair), Optional.empty()).at(revision);
+        return Event.put(TreeNodes.of(path, pair), Optional.empty()).at(revision);
     }
 
     /** Reads the permitted parts of one range per directory. */

@@ -1,7 +1,8 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,14 +1,10 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.range;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
@@ -17,19 +13,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Looks up when keys expire by reading their leases, and caches each lease's TTL. Confined to one thread. */
-final class KeyExpirations {
+public final class KeyExpirations {
 
     private static final int MAX_KNOWN = 10_000;
 
     private final V3Calls calls;
     private final SequencedMap<Long, Optional<Duration>> known = new LinkedHashMap<>();
 
-    KeyExpirations(V3Calls calls) {
+    public KeyExpirations(V3Calls calls) {
         this.calls = calls;
     }
 
     /** Returns the remaining TTL of a lease; absent without a lease, without permission, or at a pinned revision. */
-    Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
+    public Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
         if (lease == 0 || calls.pinnedRevision() > 0) {
             return Optional.empty();
         }
@@ -44,18 +40,12 @@ final class KeyExpirations {
         return left;
     }
 
-    /** The tree node of a key, with its TTL. */
-    KeyNode treeNode(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node = Pairs.key(path, pair);
-        return node instanceof KeyEntry entry ? withTtl(entry) : node;
-    }
-
     /** Returns a copy of the node with the remaining TTL of its lease. */
-    KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
+    public KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
         return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
     }
 
-    KeyEntry withTtl(KeyEntry node, Optional<Duration> ttl) {
+    public KeyEntry withTtl(KeyEntry node, Optional<Duration> ttl) {
         return new KeyEntry(
                 node.key(),
                 node.value(),
@@ -77,7 +67,7 @@ final class KeyExpirations {
     }
 
     /** Whether a lease exists, even if it is in its last second. */
-    static boolean exists(V3Calls calls, long lease) throws EtcdException, InterruptedException {
+    public static boolean exists(V3Calls calls, long lease) throws EtcdException, InterruptedException {
         return ttlSeconds(calls, lease) >= 0;
     }
 
@@ -91,7 +81,7 @@ final class KeyExpirations {
     }
 
     /** Grants a lease with a TTL of at least the given seconds, and returns its ID. */
-    static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
+    public static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
         return calls.call(
                         V3Method.GRANT,
                         LeaseGrantRequest.newBuilder().setTTL(seconds).build())

@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.range;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
@@ -19,7 +19,7 @@ import java.util.List;
  * Reads ranges at one revision. If that revision is compacted, the reader switches to the current revision, unless the
  * reader is {@linkplain #pin pinned} or its {@link V3Calls} has a fixed revision. Confined to one thread.
  */
-final class RangeReader {
+public final class RangeReader {
 
     /** The default of etcd's {@code --max-txn-ops}. The API does not report the actual limit. */
     private static final int DEFAULT_MAX_TXN_OPS = 128;
@@ -35,7 +35,7 @@ final class RangeReader {
     private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
 
     /** If {@code revision} is 0, the reader uses the revision of the first response. */
-    RangeReader(V3Calls calls, long revision) {
+    public RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
         this.isPinned = calls.pinnedRevision() > 0;
         this.revision = isPinned ? calls.pinnedRevision() : revision;
@@ -47,16 +47,16 @@ final class RangeReader {
     }
 
     /** The revision of the responses; 0 before the first one. */
-    long revision() {
+    public long revision() {
         return revision;
     }
 
     /** A request for all keys of a range. */
-    static RangeRequest.Builder request(ByteRange range) {
+    public static RangeRequest.Builder request(ByteRange range) {
         return RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd());
     }
 
-    RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
+    public RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
         while (true) {
             try {
                 RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
@@ -75,7 +75,7 @@ final class RangeReader {
     }
 
     /** Reads in as few transactions as the cluster accepts. The responses are in the order of the requests. */
-    List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
+    public List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
         int done = 0;
         while (done < requests.size()) {

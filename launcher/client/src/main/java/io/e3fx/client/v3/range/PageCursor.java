@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.range;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -13,12 +13,12 @@ import java.util.Optional;
 /**
  * Chooses the key range and limit of each {@link RangeScan} page, based on the previous page. Confined to one thread.
  */
-final class PageCursor {
+public final class PageCursor {
     /**
      * The page sizes of a scan. Pages grow gradually, because etcd builds each page in memory and later values may be
      * far larger than earlier ones.
      */
-    enum Paging {
+    public enum Paging {
         /** Few requests. The first page is small, so that its keys arrive quickly. */
         LARGE(100, 5_000, 8),
         /** More requests, each of them cheap for the member. */
@@ -46,8 +46,7 @@ final class PageCursor {
     private static final int PAGE_BYTES = 1 << 20;
 
     /**
-     * If more than this many pages remain, narrowing the requests to a window is worth the extra request; see {@link
-     * DirectoryRead}.
+     * If more than this many pages remain, narrowing the requests to a window is worth the extra request.
      */
     private static final int MANY_PAGES = 4;
 

@@ -1,13 +1,22 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyAccess.Lookup;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.v3.range.KeyExpirations;
+import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -15,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,7 +35,7 @@ import java.util.Set;
  * keep this cheap, a large subdirectory is skipped after one small page, whereas many small subdirectories are read in
  * large pages. If many pages remain, each request covers only a part of the range, called a window.
  */
-final class DirectoryRead {
+public final class DirectoryRead {
 
     /** The first page is small, because all of its keys may belong to a single subdirectory. */
     private static final int FIRST_PAGE = 100;
@@ -58,12 +68,7 @@ final class DirectoryRead {
     private long bytes;
     private int count;
 
-    /**
-     * Creates a reader for one directory.
-     *
-     * @param directories receives the child directories that are found
-     */
-    DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
+    private DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
         this.calls = calls;
         this.reader = new RangeReader(calls, revision);
         this.leases = new KeyExpirations(calls);
@@ -72,13 +77,77 @@ final class DirectoryRead {
         this.hasValuesInPages = listing.wantsValues();
     }
 
-    /** How many children were found. */
-    int count() {
-        return count;
+    /**
+     * Implements {@link KeyAccess#list}.
+     *
+     * @param directories receives the child directories that are found
+     */
+    public static Lookup list(V3Calls calls, Key path, Listing listing, Set<Key> directories)
+            throws EtcdException, InterruptedException {
+
+        boolean isRoot = path.isRoot();
+        listing.begin();
+        boolean mayHaveOwn = !isRoot
+                && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
+        Reply<RangeResponse> reply = calls.call(
+                V3Method.RANGE,
+                mayHaveOwn
+                        ? RangeRequest.newBuilder()
+                                .setKey(Pairs.bytes(path.bytes()))
+                                .setRevision(calls.pinnedRevision())
+                                .build()
+                        : calls.query());
+        Optional<KeyValue> own =
+                mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
+        long revision = reply.etcdIndex().orElse(0);
+        DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
+        if (!path.isOwn()) {
+            for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
+                for (ByteRange range : calls.readableOf(part.range())) {
+                    level.read(range, part.prefix());
+                }
+            }
+            level.end();
+        }
+        boolean isMarked = own.isPresent() && TreeNodes.isMarker(own.get());
+        if (isRoot || isMarked || level.count > 0) {
+            if (own.isPresent() && !isMarked) {
+                listing.child(
+                        listing.wantsValues()
+                                ? level.ownKey(path.own(), own.get())
+                                : TreeNodes.of(path.own(), own.get()));
+            }
+            return new Lookup(Optional.of(new DirectoryNode(path)), revision);
+        }
+        if (!mayHaveOwn
+                && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
+            throw GrpcErrors.rejected(Reason.PERMISSION_DENIED, "permission denied", path, revision, reply.endpoint());
+        }
+        return new Lookup(own.isPresent() ? Optional.of(level.ownKey(path, own.get())) : Optional.empty(), revision);
+    }
+
+    private KeyNode ownKey(Key path, KeyValue pair) throws EtcdException, InterruptedException {
+        return TreeNodes.withTtl(path, pair, new KeyExpirations(calls));
+    }
+
+    /** A range of a directory's keys whose child names all follow the same prefix. */
+    private record Part(ByteRange range, ByteString prefix) {
+        /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
+        static List<Part> of(Key directory, ByteString separator) {
+            if (!directory.isRoot()) {
+                ByteString prefix = Pairs.bytes(directory.prefix());
+                return List.of(new Part(ByteRange.below(prefix), prefix));
+            }
+            ByteRange separated = ByteRange.below(separator);
+            return List.of(
+                    new Part(new ByteRange(ByteString.EMPTY, separator), ByteString.EMPTY),
+                    new Part(separated, separator),
+                    new Part(new ByteRange(separated.end(), ByteString.EMPTY), ByteString.EMPTY));
+        }
     }
 
     /** Reads those children whose keys are in the range and begin with the prefix. */
-    void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
+    private void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
         ByteString next = range.from();
         ByteRange window = range;
         int limit = FIRST_PAGE;
@@ -124,7 +193,7 @@ final class DirectoryRead {
     }
 
     /** Emits the remaining keys. Call this after reading the last range. */
-    void end() throws EtcdException, InterruptedException {
+    private void end() throws EtcdException, InterruptedException {
         found(ByteString.EMPTY);
         readHeldBack();
     }
@@ -201,6 +270,6 @@ final class DirectoryRead {
     }
 
     private void emit(KeyValue pair) throws EtcdException, InterruptedException {
-        listing.child(leases.treeNode(calls.path(pair.getKey()), pair));
+        listing.child(TreeNodes.withTtl(calls.path(pair.getKey()), pair, leases));
     }
 }

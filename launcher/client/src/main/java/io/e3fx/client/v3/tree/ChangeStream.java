@@ -1,26 +1,20 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.tree;
 
 import io.e3fx.client.Attempt;
-import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.GrpcErrors;
-import io.e3fx.client.v3.rpc.GrpcException;
-import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.messages.WatchProgressRequest;
-import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * emptied a directory are checked in batches. Events are held back until that check is done, so that a watch that
  * resumes after the last delivered event misses nothing.
  */
-final class ChangeStream implements WatchStream {
+public final class ChangeStream implements WatchStream {
 
     /** The pause between two checks for empty directories. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
@@ -65,7 +59,7 @@ final class ChangeStream implements WatchStream {
     private final V3Calls calls;
     private final boolean hasAllKeys;
     private final Set<Key> directories;
-    private final V3Calls.Opened<WatchResponse> opened;
+    private final RangeWatch watch;
     private final Reply<Watch> start;
     private final Deque<Event> ready = new ArrayDeque<>();
     private final EmptyDirectories emptied;
@@ -92,18 +86,13 @@ final class ChangeStream implements WatchStream {
      * @param directories the directories that callers have seen; updated as they are created and emptied
      * @param hasAllKeys whether the watch covers the whole keyspace
      */
-    ChangeStream(
-            V3Calls calls,
-            Set<Key> directories,
-            V3Calls.Opened<WatchResponse> opened,
-            Reply<Watch> start,
-            boolean hasAllKeys) {
+    public ChangeStream(V3Calls calls, Set<Key> directories, RangeWatch watch, boolean hasAllKeys) {
         this.hasAllKeys = hasAllKeys;
         this.calls = calls;
         this.nextCheckNanos = calls.scheduler().nanoTime();
         this.directories = directories;
-        this.opened = opened;
-        this.start = start;
+        this.watch = watch;
+        this.start = watch.start();
         this.syncedRevision = start.etcdIndex().orElse(0);
         this.emptied = new EmptyDirectories(calls, directories);
     }
@@ -115,7 +104,7 @@ final class ChangeStream implements WatchStream {
 
     @Override
     public boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
-        boolean requestsProgress = syncedRevision < index && PastChanges.hasOrderedProgress(calls);
+        boolean requestsProgress = syncedRevision < index && RangeWatch.hasOrderedProgress(calls);
         while (syncedRevision < index) {
             awaitResponse(requestsProgress);
             if (!receive()) {
@@ -132,7 +121,7 @@ final class ChangeStream implements WatchStream {
     private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
         for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
             if (requestsProgress) {
-                requestProgress();
+                watch.requestProgress();
             }
             if (respondsWithin(PROGRESS_INTERVAL.toNanos())) {
                 return;
@@ -169,7 +158,7 @@ final class ChangeStream implements WatchStream {
         boolean isComplete = false;
         try {
             while (!isComplete) {
-                Optional<WatchResponse> response = readAhead == null ? response() : finish(readAhead);
+                Optional<WatchResponse> response = readAhead == null ? watch.response() : finish(readAhead);
                 if (response.isEmpty()) {
                     return false;
                 }
@@ -217,7 +206,7 @@ final class ChangeStream implements WatchStream {
 
     private boolean respondsWithin(long waitNanos) throws InterruptedException {
         if (readAhead == null) {
-            FutureTask<Optional<WatchResponse>> task = new FutureTask<>(this::response);
+            FutureTask<Optional<WatchResponse>> task = new FutureTask<>(watch::response);
             calls.scheduler().start("watch-read", task);
             readAhead = task;
         }
@@ -247,64 +236,8 @@ final class ChangeStream implements WatchStream {
         }
     }
 
-    /** Asks for a progress notification, from any thread. */
-    void requestProgress() {
-        opened.response()
-                .send(WatchRequest.newBuilder()
-                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                        .build());
-    }
-
-    /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
-    Optional<WatchResponse> response() throws EtcdException, InterruptedException {
-        Endpoint endpoint = start.endpoint();
-        if (opened.response().isClosed()) {
-            return Optional.empty();
-        }
-        try {
-            return opened.response().next();
-        } catch (GrpcException rejection) {
-            close();
-            if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
-                // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
-                // response again.
-                throw GrpcErrors.rejected(
-                        Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
-            }
-            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
-        } catch (IOException e) {
-            boolean isClosedHere = opened.response().isClosed();
-            close();
-            if (e instanceof InterruptedIOException || Thread.currentThread().isInterrupted()) {
-                throw EndpointRotation.interruption(e);
-            }
-            if (isClosedHere) {
-                return Optional.empty();
-            }
-            throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);
-        }
-    }
-
-    /**
-     * Closes the stream and fails if the member has cancelled the watch.
-     *
-     * @throws io.e3fx.client.RejectedException with the member's reason
-     */
-    void check(WatchResponse response) throws EtcdException {
-        if (response.getCanceled()) {
-            close();
-            boolean isCompacted = response.getCompactRevision() > 0;
-            throw GrpcErrors.rejected(
-                    isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
-                    isCompacted ? "The history was compacted" : response.getCancelReason(),
-                    start.value().key(),
-                    response.getHeader().getRevision(),
-                    start.endpoint());
-        }
-    }
-
     private void take(WatchResponse response) throws EtcdException {
-        check(response);
+        watch.check(response);
         isPart = response.getFragment();
         heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {
@@ -317,13 +250,13 @@ final class ChangeStream implements WatchStream {
                 noteDirectories(path, event.getKv().getModRevision());
             }
             boolean isShownAsDirectory = directories.contains(path);
-            if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
+            if (isShownAsDirectory && TreeNodes.isMarker(event.getKv())) {
                 continue;
             }
-            ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event));
+            ready.add(TreeNodes.event(isShownAsDirectory ? path.own() : path, event));
         }
         if (!isPart) {
-            long header = PastChanges.isSynced(response, batchRevisions)
+            long header = RangeWatch.isSynced(response, batchRevisions)
                     ? response.getHeader().getRevision()
                     : 0;
             syncedRevision = Math.max(syncedRevision, Math.max(revision, header));
@@ -352,6 +285,6 @@ final class ChangeStream implements WatchStream {
 
     @Override
     public void close() {
-        opened.response().close();
+        watch.close();
     }
 }

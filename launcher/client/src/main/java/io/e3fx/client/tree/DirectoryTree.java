@@ -1,0 +1,55 @@
+package io.e3fx.client.tree;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A subtree of v2 or of a file system, whose directories exist even without keys. Immutable.
+ *
+ * @param listing the keys and directories, each directory before its contents
+ */
+public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) implements Subtree {
+    public DirectoryTree {
+        listing = List.copyOf(listing);
+    }
+
+    @Override
+    public List<KeyEntry> keys() {
+        return nodes(KeyEntry.class).toList();
+    }
+
+    @Override
+    public Stream<Key> prefixes() {
+        return Stream.concat(stored(this).map(DirectoryNode::key), Subtree.super.prefixes());
+    }
+
+    private <T> Stream<T> nodes(Class<T> type) {
+        return listing.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /** Returns the directories that the source of a subtree stores, parents first; none for v3. */
+    public static Stream<DirectoryNode> stored(Subtree subtree) {
+        return subtree instanceof DirectoryTree tree ? tree.nodes(DirectoryNode.class) : Stream.empty();
+    }
+
+    /** Lists the keys with their stored and implied directories from {@code top} down, each before its contents. */
+    public static List<KeyNode> of(Subtree subtree, Key top) {
+        List<? extends KeyNode> listing = subtree instanceof DirectoryTree stored ? stored.listing : subtree.keys();
+        Map<Key, KeyNode> tree = new LinkedHashMap<>();
+        for (KeyNode node : listing) {
+            for (Key ancestor : node.key().ancestors()) {
+                if (ancestor.isAtOrBelow(top)) {
+                    tree.computeIfAbsent(ancestor, DirectoryNode::new);
+                }
+            }
+            tree.put(node.key(), node);
+        }
+        return tree.isEmpty() && top.isRoot() ? List.of(new DirectoryNode(top)) : List.copyOf(tree.values());
+    }
+}

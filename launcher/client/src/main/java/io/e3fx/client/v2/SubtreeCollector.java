@@ -1,0 +1,79 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Subtree.Bounds;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreeSink;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntConsumer;
+
+/** Collects the keys and directories of a walk, within bounds. Used once, by one thread. */
+final class SubtreeCollector implements TreeSink {
+    private final Key top;
+    private final Bounds bounds;
+    private final IntConsumer progress;
+    private final List<KeyNode> nodes = new ArrayList<>();
+    private final Set<Key> deleted = new HashSet<>();
+    private long valueBytes;
+    private int pageStart;
+
+    SubtreeCollector(Key top, Bounds bounds, IntConsumer progress) {
+        this.top = top;
+        this.bounds = bounds;
+        this.progress = progress;
+    }
+
+    @Override
+    public void entry(KeyEntry entry) throws TooLargeException {
+        add(entry);
+    }
+
+    @Override
+    public void directory(DirectoryNode directory) throws TooLargeException {
+        add(directory);
+        if (directory.key().equals(top)) {
+            nodes.addFirst(nodes.removeLast());
+        }
+    }
+
+    private void add(KeyNode node) throws TooLargeException {
+        nodes.add(node);
+        valueBytes += Subtree.valueBytes(node);
+        bounds.check(nodes.size(), valueBytes);
+    }
+
+    @Override
+    public void omitted(Key path, TreeSink.Omission omission) {
+        if (omission == TreeSink.Omission.DELETED) {
+            deleted.add(path);
+        }
+    }
+
+    @Override
+    public void pageEnded(Scan.Page page) {
+        pageStart = nodes.size();
+        progress.accept(pageStart);
+    }
+
+    @Override
+    public void pageDiscarded() {
+        while (nodes.size() > pageStart) {
+            valueBytes -= Subtree.valueBytes(nodes.removeLast());
+        }
+    }
+
+    /** Leaves out the directories that were deleted during the read. */
+    List<KeyNode> existing() {
+        return nodes.stream()
+                .filter(node -> node instanceof KeyEntry || !deleted.contains(node.key()))
+                .toList();
+    }
+}

@@ -1,0 +1,32 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** An error response with an {@link ErrorCode}. Immutable. */
+public record V2Error(int httpStatus, int code, String message, Optional<String> cause, OptionalLong etcdIndex)
+        implements EtcdError {
+    @Override
+    public Reason reason() {
+        return switch (code) {
+            case ErrorCode.KEY_NOT_FOUND -> Reason.NOT_FOUND;
+            case ErrorCode.UNAUTHORIZED -> Reason.PERMISSION_DENIED;
+            case ErrorCode.RAFT_INTERNAL -> Reason.NO_QUORUM;
+            case ErrorCode.EVENT_INDEX_CLEARED -> Reason.COMPACTED;
+            default -> Reason.REJECTED;
+        };
+    }
+
+    /** A wrong password and a missing permission have the same code. */
+    @Override
+    public boolean mayNeedLogin() {
+        return needsLogin() || code == ErrorCode.UNAUTHORIZED;
+    }
+
+    @Override
+    public String toString() {
+        return code + ": " + message + " (" + cause.orElse("") + ") [" + etcdIndex.orElse(0) + "]";
+    }
+}

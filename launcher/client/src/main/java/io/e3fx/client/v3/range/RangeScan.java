@@ -1,0 +1,111 @@
+package io.e3fx.client.v3.range;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.v3.range.PageCursor.Paging;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Scans a v3 store, one request at a time. A retry repeats only the failed request. Used once, by one thread. */
+public final class RangeScan {
+    /** Receives each page, which may be empty. */
+    public interface PageSink {
+        void accept(RangeResponse response, Scan.Page page) throws EtcdException, InterruptedException;
+    }
+
+    private final V3Calls calls;
+    private final Retries retries;
+    private final RangeReader reader;
+    private final KeyExpirations leases;
+    private final List<KeyRange> unreadable = new ArrayList<>();
+
+    public RangeScan(V3Calls calls, Retries retries) {
+        this.calls = calls;
+        this.retries = retries;
+        this.reader = new RangeReader(calls, 0);
+        this.leases = new KeyExpirations(calls);
+    }
+
+    /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */
+    public void readPages(List<ByteRange> ranges, Paging paging, boolean wantsValues, PageSink sink)
+            throws EtcdException, InterruptedException {
+        PageCursor cursor = new PageCursor(ranges, paging);
+        while (cursor.hasNext()) {
+            long startNanos = calls.scheduler().nanoTime();
+            RangeResponse response = send(cursor.request().setKeysOnly(!wantsValues));
+            Duration latency = Duration.ofNanos(calls.scheduler().nanoTime() - startNanos);
+            cursor.advance(response);
+            sink.accept(
+                    response,
+                    new Scan.Page(cursor.knownKeys(), response.getSerializedSize(), latency, !cursor.hasNext()));
+        }
+    }
+
+    public RangeResponse send(RangeRequest.Builder request) throws EtcdException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return retries.read(() -> reader.read(request));
+    }
+
+    /** Returns the parts of a range that the user may read, and records the others. */
+    public List<ByteRange> readable(ByteRange range) throws EtcdException, InterruptedException {
+        List<ByteRange> parts = retries.read(() -> calls.readableOf(range));
+        unreadable.addAll(range.without(parts));
+        return parts;
+    }
+
+    /** Reports the readable keys with a prefix, in key order. */
+    public void prefix(Bytes prefix, Paging paging, Scan scan, Scan.Sink sink)
+            throws EtcdException, InterruptedException {
+        Bytes after = scan.after();
+        ByteRange rest =
+                after.isEmpty() ? ByteRange.ALL : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(after)));
+        readPages(
+                readable(ByteRange.below(Pairs.bytes(prefix))).stream()
+                        .flatMap(range -> range.and(rest).stream())
+                        .toList(),
+                paging,
+                scan.wantsValues(),
+                (response, page) -> {
+                    for (KeyValue pair : response.getKvsList()) {
+                        report(calls.path(pair.getKey()), pair, scan.wantsValues(), sink);
+                    }
+                    sink.pageEnded(page);
+                });
+    }
+
+    /** Passes a key to the sink, with its TTL if the sink wants that. */
+    public void report(Key key, KeyValue pair, boolean wantsValues, Scan.Sink sink)
+            throws EtcdException, InterruptedException {
+        KeyEntry node = wantsValues ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
+        boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(node);
+        sink.entry(needsTtl ? retries.read(() -> leases.withTtl(node)) : node);
+    }
+
+    /** Makes reads fail once the first revision is compacted, instead of continuing at a newer one. */
+    public void pin() {
+        reader.pin();
+    }
+
+    public long revision() {
+        return reader.revision();
+    }
+
+    public Scan.Coverage coverage() {
+        return new Scan.Coverage(OptionalLong.of(revision()), unreadable, false);
+    }
+}

@@ -1,0 +1,165 @@
+package io.e3fx.client.v3.range;
+
+import io.e3fx.client.Attempt;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.GrpcException;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchProgressRequest;
+import io.e3fx.messages.WatchRequest;
+import io.e3fx.messages.WatchResponse;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** An open watch of ranges, with previous values. One thread reads it, and any thread may close it. */
+public final class RangeWatch implements AutoCloseable {
+    /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
+    private static final int BATCH_REVISIONS = 1000;
+
+    private static final long PROGRESS_WATCH_ID = -1;
+
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
+
+    /** Before this version a progress notification could overtake the events of an unsynced watcher. */
+    private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
+
+    private final V3Calls.Opened<WatchResponse> opened;
+    private final Reply<Watch> start;
+
+    private RangeWatch(V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
+        this.opened = opened;
+        this.start = start;
+    }
+
+    /** Watches the ranges from revision {@code since} on. The caller closes the result. */
+    public static RangeWatch open(V3Calls calls, List<ByteRange> ranges, Watch watch, long since)
+            throws EtcdException, InterruptedException {
+        List<WatchRequest> requests = ranges.stream()
+                .map(range -> WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(range.key())
+                                .setRangeEnd(range.rangeEnd())
+                                .setStartRevision(since)
+                                .setPrevKv(true))
+                        .build())
+                .toList();
+        V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
+        Reply<WatchResponse> first = opened.first();
+        Reply<Watch> start = new Reply<>(
+                watch,
+                OptionalLong.of(since - 1),
+                first.raftIndex(),
+                first.raftTerm(),
+                first.clusterId(),
+                first.endpoint());
+        RangeWatch stream = new RangeWatch(opened, start);
+        stream.check(first.value());
+        return stream;
+    }
+
+    /** The response headers. Events follow their {@code etcdIndex}. */
+    public Reply<Watch> start() {
+        return start;
+    }
+
+    /** Asks for a progress notification, from any thread. */
+    public void requestProgress() {
+        opened.response()
+                .send(WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
+    }
+
+    /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
+    public Optional<WatchResponse> response() throws EtcdException, InterruptedException {
+        Endpoint endpoint = start.endpoint();
+        if (opened.response().isClosed()) {
+            return Optional.empty();
+        }
+        try {
+            return opened.response().next();
+        } catch (GrpcException rejection) {
+            close();
+            if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
+                // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
+                // response again.
+                throw GrpcErrors.rejected(
+                        Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
+            }
+            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
+        } catch (IOException e) {
+            boolean isClosedHere = opened.response().isClosed();
+            close();
+            if (e instanceof InterruptedIOException || Thread.currentThread().isInterrupted()) {
+                throw EndpointRotation.interruption(e);
+            }
+            if (isClosedHere) {
+                return Optional.empty();
+            }
+            throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);
+        }
+    }
+
+    /**
+     * Closes the stream and fails if the member has cancelled the watch.
+     *
+     * @throws io.e3fx.client.RejectedException with the member's reason
+     */
+    public void check(WatchResponse response) throws EtcdException {
+        if (response.getCanceled()) {
+            close();
+            boolean isCompacted = response.getCompactRevision() > 0;
+            throw GrpcErrors.rejected(
+                    isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
+                    isCompacted ? "The history was compacted" : response.getCancelReason(),
+                    start.value().key(),
+                    response.getHeader().getRevision(),
+                    start.endpoint());
+        }
+    }
+
+    /** Whether a response with the given number of revisions includes all events up to its header's revision. */
+    public static boolean isSynced(WatchResponse response, int revisions) {
+        return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
+    }
+
+    /** Whether a progress notification of this member means that all earlier events were sent. */
+    public static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
+        try {
+            Matcher version = VERSION.matcher(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                    .value()
+                    .getVersion());
+            if (!version.lookingAt()) {
+                return false;
+            }
+            int[] parts = new int[ORDERED_PROGRESS_VERSION.length];
+            Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
+            return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
+        } catch (RejectedException _) {
+            // Status may require root.
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        opened.response().close();
+    }
+}

@@ -1,0 +1,96 @@
+package io.e3fx.client.v3.tree;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.range.PageCursor.Paging;
+import io.e3fx.client.v3.range.RangeScan;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** Scans the keys that a path of the tree stands for, and identifies own keys. Used once, by one thread. */
+public final class PathRead {
+    private final V3Calls calls;
+    private final RangeScan ranges;
+    private final Key path;
+    private final boolean wantsValues;
+    private final Scan.Sink sink;
+
+    /** Keys that may still turn out to have keys below them. Each is a prefix of the one pushed after it. */
+    private final Deque<KeyValue> undecided = new ArrayDeque<>();
+
+    private boolean hasKeysBelow;
+
+    public PathRead(V3Calls calls, RangeScan ranges, Key path, boolean wantsValues, Scan.Sink sink) {
+        this.calls = calls;
+        this.ranges = ranges;
+        this.path = path;
+        this.wantsValues = wantsValues;
+        this.sink = sink;
+    }
+
+    /** See {@link Scan.Mode#SUBTREE}. */
+    public void subtree() throws EtcdException, InterruptedException {
+        ByteString key = Pairs.bytes(path.bytes());
+        boolean isReadable =
+                !path.isRoot() && !ranges.readable(ByteRange.only(key)).isEmpty();
+        List<KeyValue> own =
+                isReadable ? ranges.send(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
+        if (!path.isOwn()) {
+            below();
+        }
+        if (!own.isEmpty()) {
+            ranges.report(hasKeysBelow ? path.own() : path, own.getFirst(), wantsValues, sink);
+        } else if (!hasKeysBelow && !path.isRoot()) {
+            Endpoint endpoint = calls.rotation().endpoints().getFirst();
+            throw !isReadable
+                            && ranges.readable(ByteRange.below(Pairs.bytes(path.prefix())))
+                                    .isEmpty()
+                    ? GrpcErrors.rejected(
+                            EtcdException.Reason.PERMISSION_DENIED,
+                            "permission denied",
+                            path,
+                            ranges.revision(),
+                            endpoint)
+                    : GrpcErrors.notFound(path, ranges.revision(), endpoint);
+        }
+    }
+
+    /** See {@link Scan.Mode#BELOW}. */
+    public void below() throws EtcdException, InterruptedException {
+        ranges.readPages(
+                ranges.readable(ByteRange.below(Pairs.bytes(path.prefix()))),
+                Paging.LARGE,
+                wantsValues,
+                (response, page) -> {
+                    for (KeyValue pair : response.getKvsList()) {
+                        hasKeysBelow = true;
+                        settle(pair.getKey());
+                        undecided.push(pair);
+                    }
+                    sink.pageEnded(page);
+                });
+        settle(ByteString.EMPTY);
+    }
+
+    /** Reports each undecided key once {@code next} shows whether there are keys below it. */
+    private void settle(ByteString next) throws EtcdException, InterruptedException {
+        while (!undecided.isEmpty()) {
+            ByteString key = undecided.getFirst().getKey();
+            boolean isPrefix = next.startsWith(key);
+            if (isPrefix && next.byteAt(key.size()) != calls.separator()) {
+                return;
+            }
+            ranges.report(isPrefix ? calls.path(key).own() : calls.path(key), undecided.pop(), wantsValues, sink);
+        }
+    }
+}

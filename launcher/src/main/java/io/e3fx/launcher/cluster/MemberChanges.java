@@ -221,7 +221,7 @@ final class MemberChanges {
     /** Adds the member to the cluster if necessary, starts it, and waits until it is ready. */
     private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
-        if (others(name).enlist(member.peerUrl())) {
+        if (others(name).add(member.peerUrl())) {
             cluster.emit(new ClusterEvent.Added(name, member.endpoint()));
         }
         NodeProcess process = cluster.member(name);
@@ -236,7 +236,7 @@ final class MemberChanges {
 
     private void leave(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
-        delist(name, id);
+        unregister(name, id);
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
         try {
@@ -251,7 +251,7 @@ final class MemberChanges {
 
     private void renew(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
-        delist(name, id);
+        unregister(name, id);
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
         cluster.put(cluster.record().entry(name).joining());
@@ -266,10 +266,10 @@ final class MemberChanges {
     }
 
     /** Removes the member from the cluster if necessary, and waits for its process to exit. */
-    private void delist(String name, Optional<String> id)
+    private void unregister(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         if (id.isPresent()) {
-            others(name).delist(id.get());
+            others(name).remove(id.get());
         }
         cluster.member(name).leave(LEAVE_DEADLINE);
     }

@@ -95,7 +95,7 @@ record MemberList(List<MemberLayout> serving) {
      * @return whether this call added it
      * @throws NotAcceptedException if the cluster rejects the change
      */
-    boolean enlist(URI peerUrl) throws NotAcceptedException, InterruptedException {
+    boolean add(URI peerUrl) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
         boolean isNew = false;
         for (int attempt = 0; ; attempt++) {
@@ -124,7 +124,7 @@ record MemberList(List<MemberLayout> serving) {
      *
      * @throws NotAcceptedException if the cluster rejects the change
      */
-    void delist(String id) throws NotAcceptedException, InterruptedException {
+    void remove(String id) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
         for (int attempt = 0; ; attempt++) {
             try (V2Client client = adminClient(attempt)) {

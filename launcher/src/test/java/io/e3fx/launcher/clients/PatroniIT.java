@@ -126,7 +126,7 @@ class PatroniIT {
             cluster.awaitReady(ClusterFixture.TIMEOUT);
             Deployment deployment = new Deployment(cluster, client, one, two);
             try {
-                comesUp(deployment);
+                bootstraps(deployment);
                 scenario.play(deployment);
             } catch (Exception | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + report(deployment), e);
@@ -134,7 +134,7 @@ class PatroniIT {
         }
     }
 
-    private void comesUp(Deployment deployment) throws Exception {
+    private void bootstraps(Deployment deployment) throws Exception {
         PatroniNode one = deployment.one();
         one.start();
         took("first leader", ClusterFixture.TIMEOUT, () -> leads(one, 1));

@@ -72,7 +72,7 @@ class ClusterOpeningTest {
 
         assertThat(Stream.of("a", "b").flatMap(this::ports)).hasSize(12).doesNotHaveDuplicates();
         assertThat(ports("a")).startsWith(spec.basePort().getAsInt());
-        assertThat(surprises())
+        assertThat(unexpectedEvents())
                 .singleElement()
                 .isInstanceOfSatisfying(ClusterEvent.PortsOwnedByOtherCluster.class, reported -> {
                     assertThat(reported.wantedPort()).isEqualTo(spec.basePort().getAsInt());
@@ -82,7 +82,7 @@ class ClusterOpeningTest {
         // Reopening with the same spec succeeds.
         withData(clusters.resolve("b"));
         open("b", spec).close();
-        assertThat(surprises()).hasSize(1);
+        assertThat(unexpectedEvents()).hasSize(1);
     }
 
     @Test
@@ -249,7 +249,7 @@ class ClusterOpeningTest {
         return new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"));
     }
 
-    private List<ClusterEvent> surprises() {
+    private List<ClusterEvent> unexpectedEvents() {
         return events.stream()
                 .filter(event -> !(event instanceof ClusterEvent.PortsAssigned))
                 .toList();

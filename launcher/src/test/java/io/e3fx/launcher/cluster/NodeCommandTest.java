@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths in here are POSIX paths")
 class NodeCommandTest {
 
-    private static final Path STAY = Path.of("stay");
+    private static final Path DETACHED_MARKER = Path.of("stay");
 
     private static final NodeRuntime RUNTIME =
             new NodeRuntime(Path.of("/opt/jdk 25"), Path.of("/opt/it's/lib/node/node-1.jar"), Optional.empty());
@@ -77,7 +77,8 @@ class NodeCommandTest {
 
     @Test
     void posixLineQuotesSpecialCharacters() {
-        assertThat(new NodeCommand(List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"), STAY).posixLine())
+        assertThat(new NodeCommand(List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"), DETACHED_MARKER)
+                        .posixLine())
                 .isEqualTo("a 'b c' 'it'\\''s' '*' '$x' '' 'ü' k=v,w:/x");
     }
 
@@ -85,7 +86,7 @@ class NodeCommandTest {
     void posixLineRoundTripsThroughShell() throws Exception {
         List<String> arguments = List.of("printf", "%s\\n", "a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~");
 
-        Process shell = new ProcessBuilder("sh", "-c", new NodeCommand(arguments, STAY).posixLine()).start();
+        Process shell = new ProcessBuilder("sh", "-c", new NodeCommand(arguments, DETACHED_MARKER).posixLine()).start();
         String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(shell.waitFor()).isZero();
@@ -95,7 +96,9 @@ class NodeCommandTest {
 
     @Test
     void windowsLineUsesDoubleQuotes() {
-        assertThat(new NodeCommand(List.of("C:\\jdk 25\\bin\\java.exe", "-cp", "C:\\lib\\*", "--name", "etcd1"), STAY)
+        assertThat(new NodeCommand(
+                                List.of("C:\\jdk 25\\bin\\java.exe", "-cp", "C:\\lib\\*", "--name", "etcd1"),
+                                DETACHED_MARKER)
                         .windowsLine())
                 .isEqualTo("\"C:\\jdk 25\\bin\\java.exe\" -cp \"C:\\lib\\*\" --name etcd1");
     }

@@ -142,10 +142,10 @@ final class GatewayComparison {
         Optional<JsonValue> message = got.field("message");
         ((JsonValue.Fields) got).values().forEach((name, value) -> {
             // Allow these extra fields. They vary between gateway versions, and e3fx sends all to support every client.
-            boolean isKnownTwice = (name.equals("error") && Optional.of(value).equals(message))
+            boolean isRedundant = (name.equals("error") && Optional.of(value).equals(message))
                     || name.equals("grpc_code")
                     || name.equals("http_code");
-            if (!isPartial && !expected.containsKey(name) && !isKnownTwice) {
+            if (!isPartial && !expected.containsKey(name) && !isRedundant) {
                 add(where + ": unexpected " + name + ": " + value.compact());
             }
         });

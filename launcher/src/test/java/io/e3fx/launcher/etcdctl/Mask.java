@@ -35,10 +35,10 @@ final class Mask {
                 .lines()
                 .filter(line -> !line.startsWith("{\"level\":"))
                 .collect(Collectors.joining("\n"));
-        return new ProgramOutcome(outcome.status(), timeless(out), timeless(err));
+        return new ProgramOutcome(outcome.status(), withoutTimes(out), withoutTimes(err));
     }
 
-    private static String timeless(String text) {
+    private static String withoutTimes(String text) {
         return TOOK.matcher(text)
                 .replaceAll(match ->
                         Matcher.quoteReplacement(TIME.matcher(match.group()).replaceAll("TIME")));

@@ -73,7 +73,7 @@ final class ScriptComparison {
     }
 
     private static boolean sameText(String wanted, String given) {
-        if (!timeless(wanted).equals(timeless(given))) {
+        if (!withoutTimes(wanted).equals(withoutTimes(given))) {
             return false;
         }
         List<Long> wantedTtls = ttls(wanted);
@@ -88,7 +88,7 @@ final class ScriptComparison {
         return true;
     }
 
-    private static String timeless(String text) {
+    private static String withoutTimes(String text) {
         String noTtl = TTL.matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(match.group().replaceFirst("[0-9]+$", "N")));
         return EXPIRATION.matcher(noTtl).replaceAll("\"expiration\":\"T\"");

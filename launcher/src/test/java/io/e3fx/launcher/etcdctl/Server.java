@@ -175,16 +175,16 @@ final class Server implements AutoCloseable {
         member.relay().close();
     }
 
-    /** Waits until each running member reports a running leader, or no leader if {@code isThere} is false. */
-    void awaitLeader(boolean isThere) throws Exception {
+    /** Waits until each running member reports a running leader, or no leader if {@code isPresent} is false. */
+    void awaitLeader(boolean isPresent) throws Exception {
         for (V2Client member : membersUp()) {
             ClusterFixture.await(
-                    isThere ? "a leader" : "no leader",
+                    isPresent ? "a leader" : "no leader",
                     ClusterFixture.TIMEOUT,
                     () -> member.leader()
                             .value()
-                            .map(leader -> isThere && isUp(leader))
-                            .orElse(!isThere));
+                            .map(leader -> isPresent && isUp(leader))
+                            .orElse(!isPresent));
         }
     }
 

@@ -30,19 +30,19 @@ class LogThreadTest {
     @Test
     void doesNotInterruptBusyThread() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
-        CountDownLatch isAsked = new CountDownLatch(1);
+        CountDownLatch isRequested = new CountDownLatch(1);
         boolean[] wasInterrupted = {true};
         Thread busy = Thread.ofPlatform().start(() -> {
             var _ = log.flush(1);
             started.countDown();
-            while (isAsked.getCount() > 0) {
+            while (isRequested.getCount() > 0) {
                 Thread.onSpinWait();
             }
             wasInterrupted[0] = Thread.currentThread().isInterrupted();
         });
         started.await();
         log.interruptIfIdle();
-        isAsked.countDown();
+        isRequested.countDown();
         busy.join();
         assertThat(wasInterrupted[0]).isFalse();
     }

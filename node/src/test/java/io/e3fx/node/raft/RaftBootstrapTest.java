@@ -70,28 +70,27 @@ class RaftBootstrapTest {
     void initialMemberCannotVoteAgainAfterDataLoss() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
-            MemberId forgetful = cluster.follower();
+            MemberId wiped = cluster.follower();
             MemberId leader = cluster.leader();
-            cluster.stop(forgetful);
-            delete(folder.resolve(forgetful.text()));
-            assertThat(cluster.member(leader).applied().state().membership().member(forgetful))
+            cluster.stop(wiped);
+            delete(folder.resolve(wiped.text()));
+            assertThat(cluster.member(leader).applied().state().membership().member(wiped))
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
             // The leader still reports the old data directory ID, which would make the member's bootstrap fail.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())
                     .fetchClusterInfo(
                             List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
-            assertThat(responses.getFirst().seenDataIds()).containsEntry(forgetful, data(forgetful));
+            assertThat(responses.getFirst().seenDataIds()).containsEntry(wiped, data(wiped));
 
             // Simulate a first start on which no peer was reachable.
-            cluster.data.put(forgetful, new DataId(4711));
-            cluster.start(forgetful);
+            cluster.data.put(wiped, new DataId(4711));
+            cluster.start(wiped);
             RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());
-            assertThat(cluster.failures.getFirst())
-                    .startsWith("member " + forgetful + " has already been bootstrapped");
-            assertThat(cluster.member(forgetful).leadership().raftTerm()).isZero();
+            assertThat(cluster.failures.getFirst()).startsWith("member " + wiped + " has already been bootstrapped");
+            assertThat(cluster.member(wiped).leadership().raftTerm()).isZero();
 
             cluster.failures.clear();
-            cluster.stop(forgetful);
+            cluster.stop(wiped);
             cluster.set(leader, "/a", "1");
         }
     }

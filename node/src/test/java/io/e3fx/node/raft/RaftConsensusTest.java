@@ -148,10 +148,11 @@ class RaftConsensusTest {
     @Test
     void writeTimesOutWithoutQuorum() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            MemberId lonely = cluster.ids().getFirst();
-            cluster.start(lonely);
-            assertThatThrownBy(() -> cluster.set(lonely, "/a", "1")).hasCauseInstanceOf(NotCommittedException.class);
-            assertThatThrownBy(() -> cluster.member(lonely).readBarrier().get(30, TimeUnit.SECONDS))
+            MemberId onlyRunning = cluster.ids().getFirst();
+            cluster.start(onlyRunning);
+            assertThatThrownBy(() -> cluster.set(onlyRunning, "/a", "1"))
+                    .hasCauseInstanceOf(NotCommittedException.class);
+            assertThatThrownBy(() -> cluster.member(onlyRunning).readBarrier().get(30, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(NotCommittedException.class);
         }
     }

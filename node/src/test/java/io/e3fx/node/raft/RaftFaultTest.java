@@ -122,12 +122,14 @@ class RaftFaultTest {
             Applied applied = cluster.set(leader, "/after", "x").applied();
             List<String> broken = new ArrayList<>();
             for (int i = 0; i < all.size(); i++) {
-                boolean isThere = applied.state().v2().store().get(KeyPath.of("/k" + i)) instanceof Lookup.Found;
+                boolean isPresent = applied.state().v2().store().get(KeyPath.of("/k" + i)) instanceof Lookup.Found;
                 CompletableFuture<Committed<KeyOutcome>> one = all.get(i);
-                if (isThere && one.isCompletedExceptionally() && one.exceptionNow() instanceof NotCommittedException) {
+                if (isPresent
+                        && one.isCompletedExceptionally()
+                        && one.exceptionNow() instanceof NotCommittedException) {
                     broken.add("/k" + i);
                 }
-                if (!isThere && !one.isCompletedExceptionally()) {
+                if (!isPresent && !one.isCompletedExceptionally()) {
                     broken.add("lost: /k" + i);
                 }
             }

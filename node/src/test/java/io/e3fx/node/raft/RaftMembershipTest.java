@@ -336,26 +336,25 @@ class RaftMembershipTest {
     @Test
     void rejectsMemberThatLostItsData() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
-            MemberId forgetful = cluster.follower();
+            MemberId wiped = cluster.follower();
             MemberId leader = cluster.leader();
             cluster.awaitSameState();
             List<MemberId> others = new ArrayList<>(cluster.ids());
-            others.remove(forgetful);
+            others.remove(wiped);
             cluster.stopAll();
-            delete(folder.resolve(forgetful.text()));
-            cluster.data.put(forgetful, new DataId(4711));
-            cluster.start(forgetful);
+            delete(folder.resolve(wiped.text()));
+            cluster.data.put(wiped, new DataId(4711));
+            cluster.start(wiped);
             cluster.start(others.getFirst());
             RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());
-            assertThat(cluster.failures.getFirst())
-                    .startsWith("member " + forgetful + " has already been bootstrapped");
+            assertThat(cluster.failures.getFirst()).startsWith("member " + wiped + " has already been bootstrapped");
             assertThat(cluster.member(others.getFirst()).leadership().leader()).isEmpty();
             cluster.failures.clear();
-            cluster.stop(forgetful);
+            cluster.stop(wiped);
             cluster.start(others.getLast());
             cluster.set(others.getLast(), "/a", "1");
-            assertThat(cluster.leader()).isNotEqualTo(forgetful);
-            assertThat(leader).isNotEqualTo(forgetful);
+            assertThat(cluster.leader()).isNotEqualTo(wiped);
+            assertThat(leader).isNotEqualTo(wiped);
         }
     }
 

@@ -34,7 +34,7 @@ class CertificateCheckTest {
 
     @Test
     void acceptsAnyClientWithoutClientAuth() throws Exception {
-        ServerTls tls = ServerTls.open(TestTls.files("ec", TestTls.ANYBODY));
+        ServerTls tls = ServerTls.open(TestTls.files("ec", TestTls.ANY_CLIENT));
 
         assertThatCode(() -> Handshake.asClient("", tls)).doesNotThrowAnyException();
         assertThatCode(() -> Handshake.asClient("stranger", tls)).doesNotThrowAnyException();

@@ -151,9 +151,9 @@ class PemTest {
         assertThatThrownBy(() -> Pem.privateKey(folder)).hasMessage("read " + folder + ": is a directory");
 
         Path big = folder.resolve("big.pem");
-        byte[] blanks = new byte[Pem.MAX_BYTES + 1];
-        Arrays.fill(blanks, (byte) ' ');
-        Files.write(big, blanks);
+        byte[] whitespace = new byte[Pem.MAX_BYTES + 1];
+        Arrays.fill(whitespace, (byte) ' ');
+        Files.write(big, whitespace);
         assertThatThrownBy(() -> Pem.privateKey(big)).hasMessage("read " + big + ": more than 16777216 bytes");
     }
 }

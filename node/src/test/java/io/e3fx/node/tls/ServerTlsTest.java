@@ -27,7 +27,7 @@ class ServerTlsTest {
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "ec", "ed25519"})
     void enablesTls12And13WithModernSuites(String name) throws Exception {
-        var engine = ServerTls.open(TestTls.files(name, TestTls.ANYBODY)).newEngine();
+        var engine = ServerTls.open(TestTls.files(name, TestTls.ANY_CLIENT)).newEngine();
 
         assertThat(engine.getEnabledProtocols()).containsExactly("TLSv1.3", "TLSv1.2");
         assertThat(engine.getEnabledCipherSuites())
@@ -53,8 +53,8 @@ class ServerTlsTest {
     @ParameterizedTest
     @CsvSource({"ONLY_1_2, TLSv1.2", "ONLY_1_3, TLSv1.3"})
     void versionLimitAppliesToClientsAndPeers(Versions versions, String protocol) throws Exception {
-        var files =
-                new TlsSettings(TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(), versions);
+        var files = new TlsSettings(
+                TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANY_CLIENT, List.of(), versions);
 
         assertThat(ServerTls.open(files).newEngine().getEnabledProtocols()).containsExactly(protocol);
         assertThat(PeerTls.open(files).protocols()).containsExactly(protocol);
@@ -73,7 +73,8 @@ class ServerTlsTest {
         Path pem = TestTls.file(certificate + ".pem");
         Path wrong = TestTls.file(key + ".key");
 
-        assertThatThrownBy(() -> ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANYBODY, List.of(), Versions.BOTH)))
+        assertThatThrownBy(
+                        () -> ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANY_CLIENT, List.of(), Versions.BOTH)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("tls: private key does not match public key (%s, %s)", wrong, pem);
     }
@@ -94,7 +95,7 @@ class ServerTlsTest {
         Path pem = folder.resolve("server.pem");
         Path key = folder.resolve("server.key");
         copy("ec", pem, key, 1);
-        ServerTls tls = ServerTls.open(new TlsSettings(pem, key, TestTls.ANYBODY, List.of(), Versions.BOTH));
+        ServerTls tls = ServerTls.open(new TlsSettings(pem, key, TestTls.ANY_CLIENT, List.of(), Versions.BOTH));
         assertThat(Handshake.serverName(tls)).isEqualTo("CN=ec");
 
         copy("rsa", pem, key, 2);
@@ -120,7 +121,7 @@ class ServerTlsTest {
 
     private static TlsSettings withSuites(String... suites) {
         return new TlsSettings(
-                TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites), Versions.BOTH);
+                TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANY_CLIENT, List.of(suites), Versions.BOTH);
     }
 
     private static TlsSettings required(Path caFile, Path revoked) {

@@ -196,9 +196,9 @@ final class NaiveStore {
                         keepsLease ? prev.lease() : put.lease());
                 now.put(put.key(), next);
                 changes.add(next);
-                boolean isAsked = put.options().contains(Option.PREV_KV);
+                boolean isRequested = put.options().contains(Option.PREV_KV);
                 yield new V3Response.Put(
-                        revision() + 1, Optional.ofNullable(prev).filter(pair -> isAsked));
+                        revision() + 1, Optional.ofNullable(prev).filter(pair -> isRequested));
             }
             case V3Request.DeleteRange(KeyRange keys, var options) -> {
                 List<KeyValue> gone = now.values().stream()

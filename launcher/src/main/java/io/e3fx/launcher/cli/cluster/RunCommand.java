@@ -141,7 +141,7 @@ public final class RunCommand implements Callable<Integer> {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
         builder.environment().put("E3FX_HOME", home.root().toString());
-        if (context.console().isOfProcess()) {
+        if (context.console().isProcessConsole()) {
             builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
         }
         try {

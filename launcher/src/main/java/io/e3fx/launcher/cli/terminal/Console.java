@@ -64,7 +64,7 @@ public final class Console {
     }
 
     /** Returns whether these are the process's standard streams. Only then may a command control how the JVM exits. */
-    public boolean isOfProcess() {
+    public boolean isProcessConsole() {
         return ofProcess;
     }
 

@@ -116,7 +116,7 @@ final class WatchHubTest {
         set("/d/s/x", "1");
         V2Watcher there = waiting("/d/s/x", WatchScope.Depth.NODE, 0, Span.ONCE);
         V2Watcher between = waiting("/d/s", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
-        V2Watcher neverThere = waiting("/d/s/y", WatchScope.Depth.NODE, 0, Span.ONCE);
+        V2Watcher onMissingKey = waiting("/d/s/y", WatchScope.Depth.NODE, 0, Span.ONCE);
         V2Watcher above = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
 
         delete("/d", Deletion.RECURSIVE);
@@ -124,7 +124,7 @@ final class WatchHubTest {
         assertThat(received(there)).containsExactly("delete /d 3");
         assertThat(received(between)).containsExactly("delete /d 3");
         assertThat(received(above)).containsExactly("delete /d 3");
-        assertThat(received(neverThere)).isEmpty();
+        assertThat(received(onMissingKey)).isEmpty();
     }
 
     @Test

@@ -37,12 +37,12 @@ class HandshakesTest {
     private final Handshakes handshakes = new Handshakes(
             new RaftSettings.Self(new Origin(SELF, 1), new DataId(9), RaftSettings.Entry.INITIAL),
             THREE.clusterId(),
-            (to, introduction) -> {
+            (to, handshake) -> {
                 if (!canCall) {
                     throw new IllegalStateException("no");
                 }
-                assertThat(introduction.to()).isEqualTo(to);
-                sent.add(introduction);
+                assertThat(handshake.to()).isEqualTo(to);
+                sent.add(handshake);
                 responses.add(new CompletableFuture<>());
                 return responses.getLast();
             },

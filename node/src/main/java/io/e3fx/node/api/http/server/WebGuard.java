@@ -73,9 +73,9 @@ final class WebGuard {
             }
         }
         String site = headers.get("Sec-Fetch-Site");
-        boolean fromElsewhere = "cross-site".equals(site) || "same-site".equals(site);
+        boolean isCrossOrigin = "cross-site".equals(site) || "same-site".equals(site);
         List<String> origins = headers.getValuesList(HttpHeader.ORIGIN);
-        if (fromElsewhere && (origins.isEmpty() || !namedOrigins.containsAll(origins))) {
+        if (isCrossOrigin && (origins.isEmpty() || !namedOrigins.containsAll(origins))) {
             return Optional.of(foreign());
         }
         boolean foreignOrigin =

@@ -17,14 +17,14 @@ public final class UntilInterrupted implements AutoCloseable {
             console.out().flush();
             Runtime.getRuntime().halt(CtlExitCode.OK);
         });
-        if (console.isOfProcess()) {
+        if (console.isProcessConsole()) {
             Runtime.getRuntime().addShutdownHook(hook);
         }
     }
 
     @Override
     public void close() {
-        if (!console.isOfProcess()) {
+        if (!console.isProcessConsole()) {
             return;
         }
         try {

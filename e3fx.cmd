@@ -62,7 +62,7 @@ exit /b 0
 rem Succeeds if no source file is newer than the latest build.
 :fresh
 if not exist "%RUNS%\current" exit /b 1
-powershell -NoProfile -ExecutionPolicy Bypass -Command "$r=$env:ROOT; $t=(Get-Item \"$env:RUNS\current\").LastWriteTimeUtc; $roots=@(\"$r\pom.xml\",\"$r\.mvn\")+((@(Get-ChildItem $r -Directory) + (Get-Item \"$r\node\base\",\"$r\launcher\client\",\"$r\node\messages\",\"$r\node\snapshot\")) | ForEach-Object { \"$($_.FullName)\pom.xml\"; \"$($_.FullName)\src\" } | Where-Object { Test-Path $_ }); $n=Get-ChildItem $roots -Recurse -File | Where-Object { $_.FullName -notmatch '\\src\\test\\' -and $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
+powershell -NoProfile -ExecutionPolicy Bypass -Command "$r=$env:ROOT; $t=(Get-Item \"$env:RUNS\current\").LastWriteTimeUtc; $roots=@(\"$r\pom.xml\",\"$r\.mvn\")+((@(Get-ChildItem $r -Directory) + (Get-Item \"$r\node\base\",\"$r\launcher\client\",\"$r\launcher\keyspace\",\"$r\node\messages\",\"$r\node\snapshot\")) | ForEach-Object { \"$($_.FullName)\pom.xml\"; \"$($_.FullName)\src\" } | Where-Object { Test-Path $_ }); $n=Get-ChildItem $roots -Recurse -File | Where-Object { $_.FullName -notmatch '\\src\\test\\' -and $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
 exit /b %ERRORLEVEL%
 
 rem Each build runs from its own directory, so a rebuild never overwrites jars that are in use.

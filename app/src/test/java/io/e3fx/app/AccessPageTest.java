@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AccessPageTest extends KitWindow {
 
     @Test
-    void givesNewUserOnePrefixByKeyboard() {
+    void createsUserWithAccessToOnePrefixByKeyboard() {
         openAsRoot(access(ApiVersion.V3));
         driver.tabTo("#accounts-ADD_USER");
         driver.press(KeyCode.SPACE);
@@ -59,7 +59,7 @@ class AccessPageTest extends KitWindow {
     }
 
     @Test
-    void showsChangesAndKeepsSelection() {
+    void showsGrantedRoleAndKeepsUserSelected() {
         cluster.addUser("ann", "/ann/");
         openAsRoot(access(ApiVersion.V3));
         driver.click("bob");

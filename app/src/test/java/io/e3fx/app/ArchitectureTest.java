@@ -200,7 +200,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(Session.class, ClusterClient.class);
 
-    /** Exceptions: the connect and shell packages let the user select an API, and copyas formats commands for it. */
+    /** Exempts connect and shell, where the user selects an API, and copyas, which formats commands for each API. */
     @ArchTest
     static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
             .that()

@@ -32,7 +32,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void firstKeyStaysHighDuringAnIncident() {
+    void alarmAndSafeguardChipsDoNotPushKeyTreeDown() {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.PRODUCTION));
         raiseAlarm();
@@ -53,7 +53,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void watchedKeyNoticeSharesTheSlotAndFollowsTheTab() {
+    void watchedKeyNoticeSharesBannerAreaAndShowsOnOtherTabs() {
         connect();
         driver.reveal("/first");
         driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
@@ -74,7 +74,7 @@ class BannersWindowTest extends KitWindow {
 
     @ParameterizedTest
     @ValueSource(strings = {"keys", "changes", "timeline", "leases", "access"})
-    void bannerMovesNoButton(String page) {
+    void showingBannerDoesNotMoveButtons(String page) {
         connect();
         driver.reveal("/first");
         driver.open(page);
@@ -87,7 +87,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void lessUrgentNoticeStaysReachableAndReturns() {
+    void lessUrgentBannerWaitsInPopoverUntilUrgentOneClears() {
         connect();
         editWithConflict();
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
@@ -122,7 +122,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void readOnlyChipAllowsChangesByKeyboard() {
+    void readOnlyModeCanBeDisabledByKeyboard() {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.tabTo("#read-only");
         driver.press(KeyCode.SPACE);

@@ -48,7 +48,7 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile int serverPort;
     private volatile boolean isCut;
     private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
-    private volatile Function<String, ProxyAction> fates = _ -> ProxyAction.FORWARD;
+    private volatile Function<String, ProxyAction> policy = _ -> ProxyAction.FORWARD;
     private volatile UnaryOperator<String> responseEdit = UnaryOperator.identity();
     private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
@@ -85,7 +85,7 @@ public final class CuttableProxy implements AutoCloseable {
 
     /** Sets the function that decides the fate of each chunk read from a client, decoded as ISO 8859-1. */
     public void interceptRequests(Function<String, ProxyAction> decision) {
-        fates = decision;
+        policy = decision;
     }
 
     /** Rewrites each chunk read from the member, decoded as ISO 8859-1. The edit must not change the length. */
@@ -114,7 +114,7 @@ public final class CuttableProxy implements AutoCloseable {
         blackholed.addAll(open);
     }
 
-    /** Delays the member's bytes until the condition holds. It is checked when the client sends something. */
+    /** Delays the member's responses until the condition holds, which is checked whenever the client sends data. */
     synchronized void holdResponsesUntil(BooleanSupplier condition) {
         releasesResponses = condition;
         notifyAll();
@@ -181,7 +181,7 @@ public final class CuttableProxy implements AutoCloseable {
                 }
                 ProxyAction proxyAction = isResponse
                         ? ProxyAction.FORWARD
-                        : fates.apply(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+                        : policy.apply(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
                 if (proxyAction == ProxyAction.DELAY) {
                     isDelayed = true;
                     blackholed.add(to);

@@ -71,7 +71,7 @@ abstract class Driver {
         robot.clickOn(query);
     }
 
-    /** The test screen is too small for all panels of the overview. */
+    /** Scrolls the overview to the node, because not all of its panels fit on the test screen. */
     void scrollTo(String query) {
         if (count(".overview-panels " + query) == 0) {
             return;
@@ -204,7 +204,6 @@ abstract class Driver {
         return robot;
     }
 
-    /** Presses a key combination. */
     void press(KeyCode... keys) {
         robot.push(keys);
     }

@@ -245,7 +245,7 @@ class ExperimentsIT {
         }
     }
 
-    /** Each member's keys and v3 revision. The v2 store's index is omitted: it also counts changes of the members. */
+    /** Returns each member's keys and v3 revision. Omits the v2 index, which membership changes also increase. */
     private static List<String> contents() throws Exception {
         List<String> contents = new ArrayList<>();
         for (Endpoint endpoint : cluster.endpoints()) {

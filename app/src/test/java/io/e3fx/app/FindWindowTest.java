@@ -82,7 +82,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void onlyACompleteSearchSaysNoMatches() {
+    void reportsNoMatchesOnlyAfterCompleteSearch() {
         driver.advance(Duration.ofSeconds(5));
         driver.choose(SearchTool.OPEN);
         Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
@@ -111,7 +111,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void findsAndMarksKeysInThePast() {
+    void searchAtPastRevisionMarksKeysChangedSince() {
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.advance(Duration.ofSeconds(1));
         put("/app/one", "changed");
@@ -124,7 +124,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void selectedKeyStaysAKeyWhenItsDirectoryAppears() {
+    void deletingSelectedHitKeepsKeyCreatedBelowIt() {
         selectResults("one", 1);
         put("/app/one/below", "kept");
         driver.expect("the value", () -> driver.value().equals("port=1"));
@@ -134,13 +134,13 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void showsKeyOfPartialScan() {
+    void hitOfPartialSearchOpensAsKeyDespiteKeysBelowIt() {
         selectInPartialScan(2);
         driver.expect("the value", () -> driver.value().equals("own"));
     }
 
     @Test
-    void deletesOnlyTheKeysOfPartialScan() {
+    void deletingHitsOfPartialSearchKeepsKeysBelowThem() {
         selectInPartialScan(3);
         driver.press(KeyCode.DELETE);
         confirm();
@@ -148,7 +148,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void movesOnlyTheKeysOfPartialScan() {
+    void movingHitsOfPartialSearchLeavesKeysBelowThem() {
         selectInPartialScan(3);
         driver.choose(AppCommand.MOVE_TO);
         driver.enter("#transfer-place", "/to");
@@ -240,7 +240,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void directoryPaneDeletesOnlyItsDirectory() {
+    void directoryDeleteButtonIgnoresOtherSelectedHits() {
         put("/app/web", "kept");
         selectResults("web", 2);
         driver.click(".pane-header > .danger");
@@ -249,7 +249,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void repeatedDeleteAsksOnce() {
+    void pressingDeleteRepeatedlyOpensOneConfirmation() {
         selectResults("/app/", 2);
         Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
         driver.press(KeyCode.DELETE);
@@ -259,7 +259,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void deleteWarnsOfUnreadKeys() {
+    void deleteWarnsIfSelectedKeysCannotBeRead() {
         selectResults("/app/", 2);
         for (int i = 0; i < 100; i++) {
             cluster.traffic().refuseNext(SentRequest::isRead);
@@ -273,7 +273,7 @@ class FindWindowTest extends KitWindow {
         selectResults("/p/", count);
     }
 
-    /** The first page ends between the second result and the key below it. */
+    /** Selects results of a search whose first page includes {@code /p/b} but not {@code /p/b/below}. */
     private void putBeyondFirstPage() {
         put("/p/a", "");
         put("/p/b", "own");

@@ -83,7 +83,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void keepsDraftAndNoticesItsConflict() {
+    void draftSurvivesTimeTravelAndDetectsConcurrentChange() {
         put("/a", "first");
         put("/a", "second");
         connect();
@@ -128,7 +128,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void readsOnlyTheRevisionAtWhichTheSliderRests() {
+    void draggingSliderReadsOnlyFinalRevision() {
         IntStream.range(0, 20).forEach(i -> put("/d/a", "v" + i));
         connect();
         driver.reveal("/d/a");
@@ -287,7 +287,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void doesNotMarkAKeyWhenTheDirectoryOfItsNameIsDeleted() {
+    void deletingDirectoryDoesNotMarkKeyOfSameNameAsChanged() {
         put("/a", "own");
         put("/a/b", "below");
         connect();
@@ -387,7 +387,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void namesARestoreAfterTheDirectoryOfItsKeys() {
+    void restoreReportNamesCommonDirectoryOfRestoredKeys() {
         put("/mail/a/x", "1");
         put("/mail/b", "2");
         cluster.deletePrefix("/mail/");
@@ -401,7 +401,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void markLeavesRoomForTheNameOfADeepKey() {
+    void changeMarkDoesNotHideNameOfDeeplyNestedKey() {
         String key = "/a/b/c/d/e/f/g/leaf";
         put(key, "first");
         put(key, "second");

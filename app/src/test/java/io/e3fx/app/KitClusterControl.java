@@ -25,7 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** A {@link TestCluster} as the app's local cluster, stopped at first. Partitions last until they are healed. Thread-safe. */
+/**
+ * Adapts a {@link TestCluster} to be the app's local cluster, which is initially stopped. Partitions last until they
+ * are healed. Thread-safe.
+ */
 final class KitClusterControl implements ClusterControl {
 
     private static final long NO_PID = 0;

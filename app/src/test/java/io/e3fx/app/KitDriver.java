@@ -57,7 +57,7 @@ final class KitDriver extends Driver {
                 .anyMatch(toast -> toast.getMessage().contains(text)));
     }
 
-    /** The closing app waits for its background work, which may be sleeping on the virtual clock. */
+    /** Advances the virtual clock, because the closing app waits for background work that may be sleeping on it. */
     @Override
     void whileClosing() {
         advance(DEADLINE);

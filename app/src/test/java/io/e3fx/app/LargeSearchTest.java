@@ -31,7 +31,7 @@ class LargeSearchTest extends KitWindow {
     private static final int V2_KEYS = 100;
     private static final int PUTS_PER_TXN = 125;
 
-    /** The number of the request to hold back: one in the middle of the scan, after the first hit. */
+    /** The index of the request that the test delays. It is in the middle of the scan, after the first hit. */
     private static final int HELD_READ = 20;
 
     @Test

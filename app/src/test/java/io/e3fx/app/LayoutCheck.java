@@ -104,7 +104,7 @@ public final class LayoutCheck {
             if (above instanceof Cell<?>
                     || above.getStyleClass().contains("key-cell")
                     || above.getStyleClass().contains("child-row")) {
-                // A value preview in a tree or table row.
+                // A value preview in a tree or table row may be truncated.
                 return true;
             }
         }
@@ -146,7 +146,7 @@ public final class LayoutCheck {
         }
     }
 
-    /** Disabled controls are deliberately faint. */
+    /** Whether the node is hidden or disabled. Disabled controls have low contrast on purpose. */
     private static boolean isFaded(Node node) {
         for (Node above = node; above != null; above = above.getParent()) {
             if (above.isDisabled() || !above.isVisible()) {

@@ -169,7 +169,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
-    void filterMatchesKeysAndClearsOnExternalSelection() {
+    void filtersLeasesByKeyAndClearsFilterWhenLeaseLinkIsClicked() {
         openTwoLeases();
         driver.enter("#leases-filter", "locks");
         assertThat(leases().getItems()).hasSize(1);

@@ -35,7 +35,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The app when members of its local cluster fail, or another cluster takes their address. */
+/** Tests the app when members of its local cluster fail, or when another cluster takes their address. */
 class LocalFaultsTest extends KitWindow {
 
     private static final int MANY_KEYS = 2_000;

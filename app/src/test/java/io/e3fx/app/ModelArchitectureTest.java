@@ -98,7 +98,7 @@ class ModelArchitectureTest {
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
             // A dragged directory becomes a folder.
             .and(not(named("OutgoingFiles")))
-            // These show a node of the tree.
+            // These classes display a node of the key tree.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
             .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
             .should()

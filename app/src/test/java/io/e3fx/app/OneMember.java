@@ -121,7 +121,6 @@ public final class OneMember implements AutoCloseable {
         return (certificates.isPresent() ? "https" : "http") + "://127.0.0.1:" + clientPort;
     }
 
-    /** The client port that the member listens on. */
     public int port() {
         return clientPort;
     }

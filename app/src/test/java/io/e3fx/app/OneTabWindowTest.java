@@ -54,7 +54,7 @@ class OneTabWindowTest extends KitWindow {
     }
 
     @Test
-    void eachKeyspaceKeepsItsOpenKeyDraftAndUndo() {
+    void switchingKeyspacePreservesOpenKeyAndDraftAndUndoHistory() {
         put("/k", "3");
         cluster.putV2("/k", "2");
         connectByAddress();
@@ -218,7 +218,7 @@ class OneTabWindowTest extends KitWindow {
     }
 
     @Test
-    void showsCountsInTheTabTheTableAndItsFooter() {
+    void showsKeyCountsInTabAndDirectoryTable() {
         List.of("/app/a/1", "/app/a/2", "/app/b/1", "/top").forEach(key -> put(key, "v"));
         connect();
         driver.reveal("/app");

@@ -65,7 +65,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void transfersLeadershipButDoesNotReclaimWithoutAllVoters() {
+    void missingVoterBlocksReclaimButNotLeadershipTransfer() {
         cluster = kit.cluster(3);
         cluster.member("m2").kill();
         connect();
@@ -89,7 +89,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void newAlarmWithdrawsTheDisarmedResult() {
+    void newAlarmClearsAlarmDisarmedMessage() {
         connect();
         driver.open("overview");
         raiseAlarm();
@@ -107,7 +107,7 @@ class OverviewWindowTest extends KitWindow {
 
     @ParameterizedTest
     @CsvSource({"overview, #maintenance-RECLAIM, 3", "access, #accounts-ADD_USER, 1", "storage, #storage-scan, 1"})
-    void outageDisablesAction(String page, String button, int size) {
+    void disablesButtonDuringOutageAndReenablesItAfterwards(String page, String button, int size) {
         cluster = kit.cluster(size);
         connect();
         driver.open(page);

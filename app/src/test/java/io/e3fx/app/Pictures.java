@@ -115,7 +115,7 @@ class Pictures {
         menus();
         experiments();
         home();
-        troubles();
+        failureStates();
         assertThat(screenshots.problems()).isEmpty();
     }
 
@@ -511,7 +511,7 @@ class Pictures {
                 .text());
     }
 
-    private void troubles() throws Exception {
+    private void failureStates() throws Exception {
         show(DATABASE);
         new V3Curl(url, List.of()).call("kv/deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64(DATABASE)));
         driver.await("the key is deleted", () -> showsText("editor.gone.title.DELETED"));

@@ -46,7 +46,7 @@ final class Screenshots {
         take(name, () -> {});
     }
 
-    /** Reopens the menu for each theme, because an open menu keeps its original colours. */
+    /** Takes screenshots of a menu. Reopens it for each theme, because an open menu keeps its original colours. */
     void take(String name, Runnable open) throws Exception {
         for (Settings.Appearance appearance : List.of(Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
             robot.interact(() -> wiring.theme().appearanceProperty().set(appearance));
@@ -62,7 +62,7 @@ final class Screenshots {
         }
     }
 
-    /** Needed because there is no window manager. */
+    /** Centres the dialogs, because the test display has no window manager to do so. */
     private void centerDialogs() {
         for (Stage dialog : windows()) {
             if (dialog.getOwner() != null) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ShellWindowTest extends KitWindow {
 
     @Test
-    void homeStartsWithKnownClustersOnceThereAreAny() {
+    void welcomePageListsKnownClustersFirst() {
         assertThat(top("#start-local")).isLessThan(top("#connections-add"));
         connect();
         showHome();
@@ -38,7 +38,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void commandsFollowTheSelectionAndTheDraft() {
+    void enablesCommandsAccordingToSelectionAndDraft() {
         put("/app/a", "text");
         assertThat(enabled(AppCommand.CLOSE_TAB, AppCommand.STOP_LOCAL, AppCommand.NEW_KEY))
                 .isEmpty();
@@ -64,7 +64,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void readOnlyDisablesWritesAndTheirShortcutsSayWhy() {
+    void readOnlyModeDisablesWriteCommandsAndExplainsWhyOnShortcut() {
         put("/app/a", "text");
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.reveal("/app/a");

@@ -36,7 +36,7 @@ class SnapshotBenchmark {
     private static final int KEYS = FILE_MB * 500;
     private static final int KEYS_PER_DIRECTORY = 1000;
 
-    /** Two rows fill a page of 4 KiB. */
+    /** Sized so that two key-value pairs fill a 4 KiB database page. */
     private static final int VALUE_BYTES = 1900;
 
     private static final Duration DEADLINE = Duration.ofMinutes(10);

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** The system's ssh, a real sshd, and real etcd with and without TLS. */
+/** Tests SSH tunnels with the system's ssh, a real sshd, and real etcd with and without TLS. */
 @Timeout(120)
 class SshTunnelIT {
 

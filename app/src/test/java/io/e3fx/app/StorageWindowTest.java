@@ -13,7 +13,6 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The Storage page. */
 class StorageWindowTest extends KitWindow {
 
     @BeforeEach
@@ -76,7 +75,7 @@ class StorageWindowTest extends KitWindow {
     }
 
     @Test
-    void keepsTheLastReportedSizeAndTheOutdatedMarkInAnOutage() {
+    void outageKeepsLastDatabaseSizeAndOutdatedLabel() {
         connect();
         driver.click("#page-storage");
         driver.click("#storage-scan");
@@ -95,7 +94,7 @@ class StorageWindowTest extends KitWindow {
     }
 
     @Test
-    void opensAtTheFirstLevelThatBranches() {
+    void treemapOpensAtFirstPrefixWithSeveralChildren() {
         cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         put("/registry/pods/web", "1");
         put("/registry/secrets/tls", "2");

@@ -13,7 +13,7 @@ import javafx.stage.Window;
 final class ToastLog {
     private final Set<String> messages = ConcurrentHashMap.newKeySet();
 
-    /** Starts with the windows that are open now. To be called on the FX thread. */
+    /** Starts recording the toasts of the open windows. Call it on the FX thread. */
     ToastLog() {
         for (Window window : Window.getWindows()) {
             if (window.getScene().lookup(".toasts") instanceof Pane pane) {

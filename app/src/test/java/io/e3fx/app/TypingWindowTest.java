@@ -30,7 +30,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void deleteRemovesACharacterAndTabLeaves() {
+    void deleteKeyStartsDraftButTabKeyDoesNot() {
         connect();
         focusValue("old");
         driver.press(KeyCode.TAB);
@@ -41,7 +41,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void typingIsGuardedLikeEdit() {
+    void typingStartsNoDraftOnReadOnlyConnection() {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         focusValue("old");
         driver.type("xy");
@@ -50,7 +50,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void prettyPrintedViewKeepsTheCursorsPlace() {
+    void typingInPrettyPrintedViewKeepsCursorPosition() {
         connect();
         focusValue("{\"a\":1,\"b\":2}");
         driver.click("#pretty-print");
@@ -63,7 +63,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void decodedViewExplainsWhyItTakesNoInput() {
+    void typingInDecodedViewExplainsThatItIsReadOnly() {
         connect();
         focusValue("old");
         cluster.put(Bytes.of("/app/key"), Bytes.of(new byte[] {-1, -2, 0}), 0);
@@ -91,7 +91,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void detailsGiveWayToADirectoryAndReturnAsWide() {
+    void detailsPaneHidesForDirectoryAndReturnsWithSameWidth() {
         connect();
         focusValue("old");
         double tree = width("#key-tree");
@@ -106,7 +106,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void thumbOfALongValueIsLargeEnoughToGrab() {
+    void scrollBarThumbStaysLargeEnoughToGrabForLongValue() {
         connect();
         focusValue("line\n".repeat(20_000));
         assertThat(FxExtension.onFx(() -> node(".text-scroll:vertical > .thumb")

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A password that the v2 API no longer accepts. */
+/** Tests how a session behaves when the v2 API stops accepting its password. */
 class V2LoginTest {
 
     @AutoClose

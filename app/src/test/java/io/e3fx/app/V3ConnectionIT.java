@@ -293,7 +293,7 @@ class V3ConnectionIT {
     }
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
-        // Refresh begins with a listing of the top directory.
+        // List the top directory, as the Refresh command does first.
         assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
         return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)

@@ -111,7 +111,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void requestsThatRequireALoginAreNotRepeated() throws Exception {
+    void doesNotRepeatRequestsRejectedForMissingLogin() throws Exception {
         enableAuth();
         open(access()).start();
         assertThat(next(WatchUpdate.Stale.class).failure().needsLogin()).isTrue();
@@ -227,7 +227,7 @@ class V3ConnectionTest {
     }
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
-        // Refresh begins with a listing of the top directory.
+        // List the top directory, as the Refresh command does first.
         assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
         return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)

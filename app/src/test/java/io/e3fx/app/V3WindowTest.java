@@ -366,7 +366,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void guardsNewKubernetesKeysButAllowsMaintenance() throws Exception {
+    void kubernetesValueBlocksKeyWritesButNotMaintenance() throws Exception {
         put("/registry/services/web", "not Kubernetes");
         connect();
         KeyAccess keys = driver.workspace().cluster().access();

@@ -97,7 +97,7 @@ class WindowBenchmark {
         member.close();
     }
 
-    /** The goal is twice the time of etcdctl's first page, plus 200 ms. Each time is the median of five. */
+    /** The app should take at most twice as long as etcdctl's first page, plus 200 ms (medians of five runs). */
     @Test
     @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
     void millionKeysOnRealEtcd() throws Exception {
@@ -186,13 +186,13 @@ class WindowBenchmark {
     }
 
     @Test
-    void oneV2DirectoryOf100000Keys() throws Exception {
+    void measuresOneV2DirectoryOf100000Keys() throws Exception {
         client = new V2Client(Endpoint.parseList(member.url()));
         measure(ApiVersion.V2);
     }
 
     @Test
-    void tenV3DirectoriesOf10000Keys() throws Exception {
+    void measuresTenV3DirectoriesOf10000Keys() throws Exception {
         client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
         directories = IntStream.range(0, 10).mapToObj("/big/d%d"::formatted).toList();
         measure(ApiVersion.V3);

@@ -84,7 +84,6 @@ public final class ConnectDialog extends RequestDialog {
         Nodes.show(saved, !connections.isEmpty());
     }
 
-    /** Puts a connection into the fields. */
     public void fill(Connection connection) {
         fields.show(connection);
     }
@@ -116,7 +115,7 @@ public final class ConnectDialog extends RequestDialog {
         actions.save(typed);
     }
 
-    /** Collapses the advanced fields first, because a small screen cannot fit both them and the check's steps. */
+    /** Starts the check. Collapses the advanced fields first, so that the check's steps fit on a small screen. */
     @Override
     protected void send() {
         fields.setExpanded(false);

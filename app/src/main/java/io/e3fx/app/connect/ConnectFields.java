@@ -102,7 +102,6 @@ final class ConnectFields extends VBox {
         address.setId("address");
     }
 
-    /** Whether the advanced fields are shown. */
     boolean isExpanded() {
         return more.isSelected();
     }

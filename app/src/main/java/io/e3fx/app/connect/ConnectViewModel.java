@@ -160,7 +160,8 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /**
-     * In the v3 API only root may list members. That is not worth a warning, since other users need only their keys.
+     * Whether to warn of this step. A denied v3 member list needs no warning: only root may read it, and other users
+     * need only their keys.
      */
     private static boolean isWarning(CheckResult result, CheckResult.Step step) {
         boolean isMemberListDenied =

@@ -33,7 +33,7 @@ public final class ConnectionsJson {
     private static final Set<String> TEXT_FIELDS =
             Set.of("name", "group", "addresses", "user", "ca", "certificate", "key", "mapping", "start", "ssh");
 
-    /** The other fields, with their allowed values. */
+    /** The fields that accept only certain values, mapped to those values. */
     private static final Map<String, List<?>> CHOICES = Map.of(
             "kind",
             words(Kind.values()),
@@ -82,7 +82,7 @@ public final class ConnectionsJson {
         return objects.stream().map(ConnectionsJson::connection).toList();
     }
 
-    /** The messages omit the values, which may be passwords. */
+    /** Rejects unknown fields and invalid values. Error messages omit the values, which may be passwords. */
     private static void validate(JsonObject json, String name) throws InvalidFileException {
         List<String> unknown = new ArrayList<>();
         List<String> expected = new ArrayList<>();

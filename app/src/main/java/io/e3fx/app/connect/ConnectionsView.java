@@ -36,10 +36,8 @@ public final class ConnectionsView extends VBox {
 
         void delete(Connection connection);
 
-        /** Imports connections from a file. */
         void importFile();
 
-        /** Exports all connections to a file. */
         void exportFile();
     }
 

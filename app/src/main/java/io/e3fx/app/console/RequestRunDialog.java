@@ -27,7 +27,7 @@ import javafx.scene.control.TextArea;
  */
 final class RequestRunDialog extends RequestDialog {
 
-    /** A response can be 1 MiB; a text area handles this many characters without stalling. */
+    /** The most characters that a text area shows without stalling. A response can be as large as 1 MiB. */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
     private final Page page;
@@ -106,7 +106,7 @@ final class RequestRunDialog extends RequestDialog {
         action().setDisable(false);
     }
 
-    /** The effect of a raw request is unknown, so anything but a read is treated as a bulk change. */
+    /** Sends the request. Anything but a read is confirmed like a bulk change, because its effect is unknown. */
     @Override
     protected void send() {
         RawRequest next = ready.get().orElseThrow();

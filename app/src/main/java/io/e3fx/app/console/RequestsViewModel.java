@@ -68,7 +68,6 @@ public final class RequestsViewModel {
         return memberName.apply(request.endpoint());
     }
 
-    /** Adds requests to the log. */
     public void accept(List<LoggedRequest> requests) {
         ring.addAll(requests);
         boolean isVisible =

@@ -21,7 +21,6 @@ public record ApiRequests(ApiVersion api) {
         return new ApiRequests(access.api());
     }
 
-    /** Reads a key. */
     public RawRequest read(Key key) {
         return switch (api) {
             case V2 -> KeyRequests.read(key);

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 /** Parses a curl command into an etcd request. Runs nothing and reads no files. Confined to one thread. */
 public final class CurlParser {
 
-    /** The result of parsing. Immutable. */
     public sealed interface Result {
 
         /**
@@ -64,7 +63,7 @@ public final class CurlParser {
         NOT_TEXT
     }
 
-    /** Longer than any value that a member accepts. */
+    /** The maximum length of a command. It exceeds the largest value that a member accepts. */
     static final int MAX_LENGTH = 4 << 20;
 
     /** Matches curl, optionally with a path and preceded by a shell prompt or another program. */

@@ -87,7 +87,7 @@ public final class EtcdctlCommand {
         return Optional.of(with(words("user", exists ? "passwd" : "add"), name));
     }
 
-    /** etcdctl accepts only one path per command. */
+    /** Translates a change to a role. etcdctl accepts only one path per command. */
     private static Optional<List<String>> role(JsonObject change, String name) {
         for (String verb : CHANGES) {
             JsonObject keys = change.object(verb).object("kv");

@@ -60,8 +60,9 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         if (isGranted) {
             line = "LEASE=$(%s lease grant %s | cut -d' ' -f2); ".formatted(program, lease.group(1)) + line;
         }
-        boolean isAsked = user.isPresent() && (isGranted || !command.input().isEmpty());
-        return isAsked
+        boolean promptsForPassword =
+                user.isPresent() && (isGranted || !command.input().isEmpty());
+        return promptsForPassword
                 ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(promptForPassword(user.get()), line)
                 : line;
     }

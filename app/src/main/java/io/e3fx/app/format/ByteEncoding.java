@@ -14,7 +14,6 @@ public enum ByteEncoding {
     private static final int BYTES_PER_LINE = 16;
     private static final int CHARS_PER_LINE = 76;
 
-    /** Encodes the value as text. */
     public String encode(Bytes value) {
         byte[] bytes = value.toArray();
         if (this == BASE64) {

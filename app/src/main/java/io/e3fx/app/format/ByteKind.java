@@ -10,7 +10,6 @@ import java.util.Optional;
 /** The detected encoding of a value. */
 public enum ByteKind {
     TEXT,
-    /** Compressed with gzip. */
     GZIP,
     /** A Kubernetes object in its protobuf form. */
     KUBERNETES,
@@ -63,7 +62,7 @@ public enum ByteKind {
                 .or(() -> EncryptedValue.of(value).map(EncryptedValue::label));
     }
 
-    /** As {@link #readable(Bytes, long)}, for a value whose revision is not known. */
+    /** Like {@link #readable(Bytes, long)}, for a value whose revision is unknown. */
     public static String readable(Bytes value) {
         return readable(value, 0);
     }

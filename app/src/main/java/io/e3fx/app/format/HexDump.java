@@ -5,7 +5,7 @@ import java.util.HexFormat;
 /** Formats bytes as a hex dump: the offset, 16 bytes and their ASCII characters on each line. Stateless. */
 public final class HexDump {
 
-    /** A longer dump is of no use to a reader, and every 16 bytes take a line of 75 characters. */
+    /** The most bytes to dump. Every 16 bytes take a 75-character line, and nobody reads a longer dump. */
     public static final int MAX_BYTES = 256 * 1024;
 
     private static final int BYTES_PER_LINE = 16;

@@ -24,7 +24,7 @@ public interface ClusterControl {
     /** Who started the running members. */
     enum Origin {
         STARTED,
-        /** Left running by an earlier run of the app or by the command line. They keep running when the app exits. */
+        /** An earlier run of the app, or the command line, started the members. They outlive the app. */
         FOUND
     }
 
@@ -115,7 +115,7 @@ public interface ClusterControl {
         return Optional.empty();
     }
 
-    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    /** Returns the last Stop, Kill, Pause, Isolate or Slow command since the member was started or resumed. */
     default Optional<IssuedCommand> lastFault(String member) {
         return Optional.empty();
     }

@@ -128,7 +128,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
-    /** The card shows a non-default cluster only while it is starting or has a failure to report. */
+    /** Switches back to the default cluster once this cluster is running or stopped and has no failure to show. */
     private void leave(Runnable back) {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;

@@ -108,7 +108,7 @@ public final class LocalClusters implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /** The clusters that exist, by name, as of the last {@link #refresh}. */
+    /** The existing clusters as of the last {@link #refresh}, sorted by name. */
     public ReadOnlyObjectProperty<List<Known>> knownProperty() {
         return known.getReadOnlyProperty();
     }

@@ -197,11 +197,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                     end.run();
                     return control.isStopped();
                 },
-                nothingRuns -> {
+                allStopped -> {
                     endpoints.set(List.of());
                     origin.set(ClusterControl.Origin.STARTED);
                     keptRunning.set(false);
-                    isStopped = nothingRuns;
+                    isStopped = allStopped;
                     phase.set(Phase.STOPPED);
                     refreshAddresses();
                 });
@@ -218,8 +218,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
         if (!isPolling) {
             isPolling = true;
-            background.poll(
-                    control::isStopped, () -> isPolling = false, nothingRuns -> isStopped = nothingRuns, _ -> {});
+            background.poll(control::isStopped, () -> isPolling = false, allStopped -> isStopped = allStopped, _ -> {});
         }
         return isStopped;
     }
@@ -275,7 +274,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             failure.set(Optional.empty());
             submit(command, _ -> {});
         } else {
-            // Cleared first, so that a repeated error is shown again.
+            // Clear the failure first, so that the same error is shown again if it recurs.
             failure.set(Optional.empty());
             runningCommands++;
             submit(command, problem -> {

@@ -12,7 +12,6 @@ public final class NewCluster {
     /** Odd sizes only: an even size tolerates no more failures than the odd size below it. */
     static final List<Integer> SIZES = List.of(1, DEFAULT_SIZE, 5, 7);
 
-    /** Whether a name can be used. */
     enum Verdict {
         VALID,
         /** The name has characters that {@link ClusterName#isValid} does not allow. */

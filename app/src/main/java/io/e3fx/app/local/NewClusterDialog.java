@@ -41,7 +41,7 @@ public final class NewClusterDialog extends RequestDialog {
     private final Banner laterWrites = new Banner();
     private final Latest checking;
 
-    /** Whether the WAL of the typed path has been checked, so that any warning is visible. */
+    /** Whether the entered snapshot path has been checked for WAL writes that its database lacks. */
     private boolean isChecked;
 
     private final ObjectProperty<Integer> members;

@@ -15,7 +15,6 @@ public record StartProgress(List<Step> steps) {
         FAILED
     }
 
-    /** What a step is about. */
     public sealed interface Subject {
         /** Assigning the folder and ports. */
         record Preparation() implements Subject {}

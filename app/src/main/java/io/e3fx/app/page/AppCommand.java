@@ -38,10 +38,10 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         MARK
     }
 
-    /** On macOS Command+H hides the window. */
+    /** The shortcut for Replace. It differs on macOS, where Command+H hides the window. */
     private static final String REPLACE_KEYS = Shortcuts.IS_MAC ? "Shortcut+Alt+F" : "Shortcut+H";
 
-    /** On macOS, Option+arrow is already used to move the cursor by words. */
+    /** The Back command. Its shortcut differs on macOS, where Option+arrow moves the cursor by words. */
     public static final AppCommand BACK = new AppCommand(
             "back", Icon.CHEVRON_LEFT, Shortcuts.IS_MAC ? "Shortcut+Open Bracket" : "Alt+Left", Place.PAGE);
 

@@ -21,15 +21,15 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The one banner slot of a tab. It shows the most urgent notice; a popover has its full text and the other notices. The
- * slot lies in the status line, whose height is fixed, so a notice never moves or covers a control.
+ * The slot in the status line that shows a tab's most urgent banner. A popover has the full text and the other banners.
+ * The status line has a fixed height, so a banner never moves or covers a control.
  */
 public final class Banners extends HBox {
 
-    /** Where a notice comes from, the most urgent first. Mere information ranks below all warnings. */
+    /** The origin of a banner, most urgent first. An informational banner ranks below a warning from any source. */
     public enum Source {
         EDITOR,
-        /** Above the outages that it causes, so that Cancel stays in place. */
+        /** An experiment ranks above the outages that it causes, so that its Cancel button stays visible. */
         EXPERIMENT,
         CONNECTION,
         HEALTH,
@@ -65,7 +65,7 @@ public final class Banners extends HBox {
         slot.hoverProperty().subscribe(_ -> update());
     }
 
-    /** Adds a banner, which competes for the slot while it has a message. */
+    /** Adds a banner. It is shown while it has a message and no other banner is more urgent. */
     public void add(Source source, Banner banner) {
         add(source, banner, banner.visibleProperty());
     }
@@ -91,7 +91,7 @@ public final class Banners extends HBox {
     private void update() {
         List<Banner> ranked = entries.stream()
                 .filter(entry -> entry.banner().isVisible() && entry.applies().getValue())
-                .sorted(Comparator.comparing((Entry entry) -> !isAimedAt(entry.banner()))
+                .sorted(Comparator.comparing((Entry entry) -> !isTargeted(entry.banner()))
                         .thenComparing(entry -> entry.banner().toneProperty().get() == Banner.Tone.INFO)
                         .thenComparing(Entry::source))
                 .map(Entry::banner)
@@ -108,8 +108,8 @@ public final class Banners extends HBox {
         }
     }
 
-    /** A banner keeps the slot while the pointer is on one of its buttons, so that a click cannot hit another's. */
-    private boolean isAimedAt(Banner banner) {
+    /** Whether the pointer is on a button of this banner. If so, the banner is not replaced, to avoid a misclick. */
+    private boolean isTargeted(Banner banner) {
         return slot.isHover() && slot.equals(banner.getParent()) && banner.isButtonHovered();
     }
 

@@ -16,8 +16,8 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /**
- * The actions of the window or of a cluster's page, and whether each can run. Menus, the palette and buttons all follow
- * this table. A command without an action is absent. Confined to the FX thread.
+ * Maps the commands of the window or of a cluster's page to their actions and enabled states. Menus, the palette and
+ * buttons all use this table. A command without an action is not offered. Confined to the FX thread.
  */
 public final class CommandTable {
 
@@ -52,7 +52,7 @@ public final class CommandTable {
     private Consumer<AppCommand> beforeRun = _ -> {};
     private Consumer<String> onDenied = _ -> {};
 
-    /** Sets what happens before each action, and what reports the reason when a denied command is run. */
+    /** Sets two callbacks: {@code before} runs before each action; {@code denied} receives why a command was denied. */
     public void onRun(Consumer<AppCommand> before, Consumer<String> denied) {
         beforeRun = before;
         onDenied = denied;
@@ -69,7 +69,7 @@ public final class CommandTable {
         return this;
     }
 
-    /** Runs the command if it is enabled. Returns false if it is absent. */
+    /** Runs the command if it is enabled. Returns false if this table does not offer the command. */
     public boolean run(AppCommand command) {
         Entry entry = entry(command);
         if (entry.enabled.get()) {
@@ -87,18 +87,18 @@ public final class CommandTable {
         return on(command, action);
     }
 
-    /** Makes a command absent while this condition or an earlier one is false. */
+    /** Offers the command only while the condition holds. With several conditions, all must hold. */
     public void offerWhen(AppCommand command, ObservableValue<Boolean> condition) {
         entry(command).add(entry(command).offerConditions, condition);
     }
 
-    /** Disables a command while this condition or an earlier one is false. */
+    /** Enables the command only while the condition holds. With several conditions, all must hold. */
     public CommandTable enableWhen(AppCommand command, ObservableValue<Boolean> condition) {
         entry(command).add(entry(command).conditions, condition);
         return this;
     }
 
-    /** Disables a command while there is a reason, which is shown if the user presses its shortcut. */
+    /** Disables the command while {@code reason} is present. Pressing the command's shortcut shows the reason. */
     public void denyWhen(AppCommand command, ObservableValue<Optional<String>> reason) {
         entry(command).add(entry(command).denials, reason);
     }
@@ -114,7 +114,6 @@ public final class CommandTable {
         return entry(command).denial;
     }
 
-    /** Whether a toggle is on. */
     public ReadOnlyBooleanProperty checkedProperty(AppCommand command) {
         return entry(command).checked;
     }
@@ -124,7 +123,6 @@ public final class CommandTable {
         return entry(command).offered;
     }
 
-    /** Whether a command can be run now. */
     public ReadOnlyBooleanProperty enabledProperty(AppCommand command) {
         return entry(command).enabled;
     }
@@ -140,7 +138,7 @@ public final class CommandTable {
         return offers.stream().flatMap(source -> source.get().stream()).toList();
     }
 
-    /** Created on first use, because menus are built before their commands are registered. */
+    /** Returns the command's entry, creating it if needed: menus are built before their commands are registered. */
     private Entry entry(AppCommand command) {
         return entries.computeIfAbsent(command, _ -> new Entry());
     }

@@ -46,7 +46,7 @@ public record ConnectionStatus(
         return state != State.CONNECTING && state != State.STALE;
     }
 
-    /** Whether the connection is lost. A watch that is only denied does not count, as other requests may succeed. */
+    /** Whether the connection is lost. A denied watch is not an outage, because other requests may still succeed. */
     public boolean isOutage() {
         return state == State.STALE && !needsLogin();
     }

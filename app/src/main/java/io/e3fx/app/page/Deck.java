@@ -47,7 +47,7 @@ public final class Deck {
         return buttons.containsKey(id);
     }
 
-    /** Does nothing if there is no such ID. */
+    /** Shows the node with this ID. Does nothing if there is none. */
     public void show(String id) {
         ToggleButton button = buttons.get(id);
         if (button != null) {

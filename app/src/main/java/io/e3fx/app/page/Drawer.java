@@ -129,7 +129,6 @@ public final class Drawer extends BorderPane {
         return false;
     }
 
-    /** Closes the pane that is open. */
     public void close() {
         divider = divider();
         last = open;

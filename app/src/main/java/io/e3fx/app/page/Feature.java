@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * What the shell knows of a feature. Menus exist before any page does, so the commands are declared here.
+ * Declares a feature to the shell. The commands are listed here because menus are built before any page exists.
  *
  * @param <M> the owner of the models that several features share
  * @param tool creates the feature's part of a page, if it has one there
@@ -16,7 +16,7 @@ public record Feature<M>(List<AppCommand> commands, BiFunction<Page, M, Optional
         return optional(tool.andThen(Optional::of), commands);
     }
 
-    /** A feature that a snapshot does not have. */
+    /** Creates a feature that is available for live clusters but not for snapshots. */
     public static <M> Feature<M> live(BiFunction<Page, M, Tool> tool, AppCommand... commands) {
         return optional(
                 (page, of) -> page.session().isSnapshot() ? Optional.empty() : Optional.of(tool.apply(page, of)),

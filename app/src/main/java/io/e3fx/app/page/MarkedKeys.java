@@ -15,7 +15,7 @@ import javafx.beans.value.ObservableValue;
  */
 public final class MarkedKeys {
 
-    /** A longer list would be hard to scan. */
+    /** The maximum number of marks. A longer list would be hard to read. */
     public static final int MAX_MARKS = 100;
 
     private final ReadOnlyObjectWrapper<List<Key>> paths = new ReadOnlyObjectWrapper<>(List.of());

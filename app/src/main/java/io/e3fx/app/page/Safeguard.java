@@ -72,7 +72,6 @@ public final class Safeguard {
         return availability;
     }
 
-    /** Whether the cluster is marked as production. */
     public ReadOnlyBooleanProperty productionProperty() {
         return isProduction.getReadOnlyProperty();
     }
@@ -172,7 +171,7 @@ public final class Safeguard {
         }
     }
 
-    /** The read-only chip takes precedence over the Kubernetes guard's. */
+    /** Creates the chips. The Kubernetes chip is hidden while the read-only chip is shown. */
     private BooleanBinding isGuard(KubernetesGuard.State state) {
         return isReadOnly.not().and(cluster.guardStateProperty().isEqualTo(state));
     }

@@ -37,7 +37,10 @@ public interface ShownCluster {
         readFrom(new KeySource.Live(access()));
     }
 
-    /** The displayed keys for exports and copies, but never a member's data, which may lack committed writes. */
+    /**
+     * Returns the keys to export or copy: the displayed past revision, or else the live cluster. Never returns a single
+     * member's local data, which may lack committed writes.
+     */
     default KeyAccess committedKeys() {
         return source().isPast() ? source().keys() : access();
     }

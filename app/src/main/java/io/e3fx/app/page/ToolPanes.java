@@ -147,7 +147,6 @@ public final class ToolPanes extends BorderPane {
         }
     }
 
-    /** Whether the Keys page is shown. */
     public boolean showsKeys() {
         return pages.shown().equals(KEYS);
     }
@@ -194,7 +193,7 @@ public final class ToolPanes extends BorderPane {
         return pane;
     }
 
-    /** Content that is too large must not push the rail or the status line out of the window. */
+    /** Creates a shrinkable container, so that large content cannot push the rail or status line out of the window. */
     private static StackPane holder() {
         StackPane holder = new StackPane();
         holder.setMinSize(0, 0);

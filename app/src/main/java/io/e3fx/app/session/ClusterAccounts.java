@@ -34,7 +34,6 @@ public final class ClusterAccounts {
         this.user = user;
     }
 
-    /** The user of the connection. */
     public Optional<String> user() {
         return user;
     }

@@ -27,7 +27,10 @@ final class GuardedKeys implements KeyAccess {
     private final KubernetesGuard guard;
     private final boolean isTask;
 
-    /** Prevents a task that was allowed to import Kubernetes objects from triggering the guard with its own writes. */
+    /**
+     * Set once a task has been allowed to import Kubernetes objects. Its later writes are not checked, because the
+     * objects that it has already written would trigger the guard.
+     */
     private volatile boolean isImporting;
 
     GuardedKeys(KeyAccess keys, KubernetesGuard guard, boolean isTask) {

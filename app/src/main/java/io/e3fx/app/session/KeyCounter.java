@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Keeps the key count of a keyspace that is not open up to date. It recounts only after a change, and waits
+ * Maintains the key count of a keyspace that the user has not opened. It recounts only after a change, and pauses
  * between counts for a multiple of the last count's duration. Used by one thread.
  */
 public final class KeyCounter {

@@ -13,14 +13,13 @@ import java.util.Optional;
  */
 public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
 
-    /** Before the first response. */
+    /** The counts before the cluster has responded. */
     public static final KeyCounts NONE = new KeyCounts(Map.of());
 
     public KeyCounts {
         served = Map.copyOf(served);
     }
 
-    /** Whether the cluster serves this API. */
     public boolean serves(ApiVersion api) {
         return served.containsKey(api);
     }

@@ -3,7 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.client.kv.KeyAccess;
 
-/** The keys that a page displays. Writes never go through it. */
+/** The source of the keys that a page displays. It is used only for reads. */
 public sealed interface KeySource {
 
     /** The cluster's current keys, which watch events keep up to date. */

@@ -33,7 +33,7 @@ public interface KeyspaceSession extends AutoCloseable {
     interface Opener {
 
         /**
-         * Does no I/O.
+         * Creates the session without performing any I/O.
          *
          * @param feed receives the updates of the watch
          * @param members receives the state of the members
@@ -45,7 +45,6 @@ public interface KeyspaceSession extends AutoCloseable {
                 Consumer<? super LoggedRequest> requests);
     }
 
-    /** The settings of the connection. */
     ConnectionSettings access();
 
     default boolean has(Trait trait) {
@@ -58,7 +57,6 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Whether both sessions reach the same keys. */
     boolean hasSameKeys(KeyspaceSession other);
 
-    /** Reads and writes keys. */
     KeyAccess keys();
 
     /** The rule that allows or rejects writes. */
@@ -72,7 +70,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Absent for a keyspace that needs no {@link KubernetesGuard}. */
+    /** Samples values for the {@link KubernetesGuard}; absent if this keyspace needs no guard. */
     default Optional<KubernetesGuard.Sampler> sampler() {
         return Optional.empty();
     }
@@ -100,7 +98,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The keys that can be shown without a quorum; absent if {@link #keys} needs none. */
+    /** Reads a member's local keys when there is no quorum; absent if {@link #keys} works without a quorum. */
     default Optional<MemberData.Source> memberData() {
         return Optional.empty();
     }
@@ -110,7 +108,6 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The users and roles. */
     default Optional<ClusterAccounts> accounts() {
         return Optional.empty();
     }

@@ -46,7 +46,7 @@ public final class Keyspaces implements AutoCloseable {
     private volatile boolean isHidden;
 
     /**
-     * Does not connect yet.
+     * Creates an instance without connecting.
      *
      * @param sink receives the counts when they change, on any thread; must not block
      */
@@ -73,7 +73,7 @@ public final class Keyspaces implements AutoCloseable {
         opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));
     }
 
-    /** While hidden, only the first count is made, which detects the API. */
+    /** Pauses recounts while the tab is hidden. The first count still runs, because it detects the API. */
     public void setHidden(boolean isNowHidden) {
         isHidden = isNowHidden;
     }

@@ -66,7 +66,7 @@ public final class KubernetesGuard {
     private volatile boolean hasSeenAll;
 
     /**
-     * Sends no requests yet.
+     * Creates the guard without sending any requests.
      *
      * @param sampler absent for a keyspace that needs no guard
      * @param changed called, on any thread, when the state has changed
@@ -106,8 +106,8 @@ public final class KubernetesGuard {
     /**
      * Throws if the keys may not be changed, or if the cluster cannot be sampled. Blocks.
      *
-     * @param keys that will be written
-     * @param directories that will be deleted with their contents
+     * @param keys the keys that will be written
+     * @param directories the directories that will be deleted with their contents
      */
     public void check(List<Key> keys, List<Key> directories) throws EtcdException {
         try {

@@ -77,7 +77,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         return clock.instant().isAfter(last.at().plus(last.wasDown() && !isDown ? AFTER_RESTART : interval));
     }
 
-    /** Absent until the first probe of this member has ended. */
+    /** Returns the member's cached quota and certificate; empty until its first probe has finished. */
     synchronized Optional<MemberFacts> facts(ObservedMember member) {
         return Optional.ofNullable(probes.get(member.id())).flatMap(Probe::facts);
     }
@@ -123,7 +123,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         return readMetrics(member, TIMEOUT).map(Space::quotaIn).orElse(OptionalLong.empty());
     }
 
-    /** {@code /metrics} needs no password, so none is sent. */
+    /** Reads {@code /metrics} without credentials, because that endpoint needs none. */
     Optional<String> readMetrics(Endpoint member, Duration timeout) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientOptions options = ClientOptions.defaults()

@@ -176,7 +176,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         poll.setPaused(!isPolling);
     }
 
-    /** Separate clusters started with default flags have the same ID, so the sessions must also share an endpoint. */
+    /** Requires the same cluster ID and a shared endpoint, because clusters started with default flags share an ID. */
     @Override
     public boolean hasSameKeys(KeyspaceSession other) {
         return other instanceof Session session
@@ -310,9 +310,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         watch.restart();
     }
 
-    /**
-     * Members that are not connected to the leader return stale data, so they are used only if no member is connected.
-     */
+    /** Sends requests only to members connected to the leader, if there are any. Other members return stale data. */
     void use(Map<Endpoint, ObservedState> observedStates) {
         List<Endpoint> connected = observedStates.entrySet().stream()
                 .filter(entry -> entry.getValue().isConnected())

@@ -36,7 +36,7 @@ final class AboutDialog {
         }
     }
 
-    /** Empty unless the app runs from a packaged build. */
+    /** Returns the app's version; empty unless the app runs from a packaged build. */
     private static String version() {
         return Objects.requireNonNullElse(AboutDialog.class.getPackage().getImplementationVersion(), "");
     }

@@ -64,7 +64,6 @@ final class ClusterTabs implements AutoCloseable {
                 .orElse(Optional.empty());
     }
 
-    /** The cluster that is shown. */
     Optional<ClusterPages> selected() {
         return pages(pane.getSelectionModel().getSelectedItem());
     }
@@ -165,7 +164,7 @@ final class ClusterTabs implements AutoCloseable {
         pane.getSelectionModel().select(tab);
     }
 
-    /** Shows a snapshot in a new tab, which replaces an earlier one of the same path: the file may have changed. */
+    /** Shows a snapshot in a new tab. An open tab for the same path is replaced, because the file may have changed. */
     void openSnapshot(SnapshotSummary snapshot, ClusterPages pages) {
         Place place = new Place(snapshot.path(), Optional.empty());
         pane.getTabs().stream()
@@ -196,8 +195,8 @@ final class ClusterTabs implements AutoCloseable {
         open.ifPresent(tab -> {
             ClusterPages old = pages(tab).orElseThrow();
             ConnectionStatus now = old.shown().cluster().statusProperty().get();
-            boolean isHere = isFor(tab, access) && !now.isDifferentCluster();
-            if (!isHere && !now.isConnected()) {
+            boolean isInThisKeyspace = isFor(tab, access) && !now.isDifferentCluster();
+            if (!isInThisKeyspace && !now.isConnected()) {
                 old.close();
                 tab.setUserData(new Place(access.identity(), Optional.empty()));
                 tab.setContent(pages.apply(access.with(old.access().api())));

@@ -142,7 +142,7 @@ final class CommandPalette extends VBox {
         returnFocus.run();
     }
 
-    /** Restores the focus first, because the command may act on the focused control. */
+    /** Runs the command after restoring the focus, because the command may act on the focused control. */
     private void run(PaletteEntry command) {
         if (command != null && command.isEnabled()) {
             close();

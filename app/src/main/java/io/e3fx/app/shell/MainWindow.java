@@ -191,7 +191,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void openRemote(ConnectionSettings found, Connection from) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
-        // Recent addresses are opened without a tunnel, so SSH connections are not listed.
+        // Do not add SSH connections to the recent addresses, because those are reopened without a tunnel.
         if (from.name().isEmpty() && access.ssh().isEmpty()) {
             settingsStore.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(settingsStore.settings().clusters().recent());
@@ -230,7 +230,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         local.create(Optional.of(snapshot));
     }
 
-    /** The cluster that is shown. */
     public Optional<Workspace> workspace() {
         return tabs.selected().map(ClusterPages::shown);
     }
@@ -365,7 +364,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return Nodes.row("top-bar", menu.bar(), appearance);
     }
 
-    /** Deferred, because a page can take the focus only after layout. */
+    /** Focuses the page on the next pulse, because a page cannot take the focus until it has been laid out. */
     private void focusPage() {
         context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
     }

@@ -85,7 +85,7 @@ final class MenuModel {
         }
     }
 
-    /** JavaFX ignores the shortcut of a disabled item. Running its command shows why it is denied. */
+    /** Handles the shortcut of a disabled menu item, which JavaFX ignores, to show why the command is denied. */
     void explain(KeyEvent press) {
         items.forEach((command, item) -> {
             if (item.isDisable() && matches(command, press)) {

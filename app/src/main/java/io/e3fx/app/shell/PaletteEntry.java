@@ -23,7 +23,7 @@ import javafx.scene.input.KeyCombination;
  */
 record PaletteEntry(String group, String title, String keys, boolean isEnabled, boolean isChecked, Runnable run) {
 
-    /** The letter that opens a menu: {@code _File}, or {@code 文件(_F)}. */
+    /** Matches the mnemonic marker in a menu title, as in {@code _File} or {@code 文件(_F)}. */
     private static final Pattern MNEMONIC = Pattern.compile("\\(_.\\)|_");
 
     static PaletteEntry of(PaletteAction action) {

@@ -151,7 +151,7 @@ final class StatusLine {
         word.setText(context.texts().get(text, arguments));
     }
 
-    /** Reused for a cluster's next notice, so that its buttons stay under the pointer and keep the focus. */
+    /** A cluster's notice banner. It is reused for later notices, so that its buttons keep their place and focus. */
     private final class NoticeBanner {
         final Banner banner = new Banner();
         final Button open = Nodes.button(Icon.BELL, context.texts().get("notice.open"), () -> {}, Styles.SMALL);

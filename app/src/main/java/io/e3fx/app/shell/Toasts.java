@@ -59,7 +59,7 @@ final class Toasts extends VBox {
     }
 
     private Notification show(String message, Icon icon, String tone, Duration time) {
-        // Each keystroke in a read-only value repeats its warning.
+        // Replace an identical warning, because each keystroke in a read-only value would add another toast.
         getChildren()
                 .removeIf(old ->
                         icon == Icon.ERROR && ((Notification) old).getMessage().equals(message));

@@ -130,7 +130,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /** Puts the known clusters first once there are any. Waits during a start, so that Cancel does not move. */
+    /** Moves the known clusters, if any, to the top. Does nothing during a start, so that Cancel does not move. */
     private void arrange() {
         boolean hasAny =
                 hasConnections || hasRecent || !clusters.knownProperty().get().isEmpty();

@@ -26,13 +26,16 @@ final class SshAttempt {
 
     private static final int MAX_LINES = 20;
 
-    /** Stops ssh when the app's end of the pipe closes, even after SIGKILL: {@code ssh -N} ignores its input. */
+    /**
+     * A shell script that stops ssh when the app's end of the pipe closes, even if the app was killed with SIGKILL. It
+     * is needed because {@code ssh -N} ignores its standard input.
+     */
     private static final String WATCHDOG = "trap '' INT HUP; read -r line; kill \"$1\"; rm -r \"$2\"";
 
     /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
     private static final List<String> OVERRIDES = List.of(
-            // Older ssh versions reject some of the options below. This setting replaces the user's IgnoreUnknown list,
-            // so it must match every option.
+            // Older ssh versions reject some of the options below, so ignore unknown options. The wildcard is needed
+            // because this setting replaces the user's own IgnoreUnknown list.
             "IgnoreUnknown=*",
             "ServerAliveInterval=10",
             "ServerAliveCountMax=3",
@@ -188,7 +191,7 @@ final class SshAttempt {
         }
     }
 
-    /** The line that names the entry in known_hosts. */
+    /** Returns the line of ssh's output that identifies the conflicting known_hosts entry. */
     private String offendingKey() {
         return lastLines.stream()
                 .filter(line -> line.startsWith("Offending "))

@@ -19,7 +19,7 @@ public record SshHost(String text) {
             + "(?:(?<name>\\w[\\w.-]{0,254})|\\[(?<ipv6>[0-9A-Fa-f:.]{2,45})])(?::(?<port>[1-9][0-9]{0,4}))?");
     private static final int MAX_PORT = 65_535;
 
-    /** Throws {@link IllegalArgumentException} if the text has another form. */
+    /** Throws {@link IllegalArgumentException} unless the text has the form {@code [user@]host[:port]}. */
     public SshHost {
         if (!isValid(text)) {
             throw new IllegalArgumentException(text);

@@ -34,7 +34,7 @@ public final class SshTunnel implements Tunnel {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
     private static final Duration UNTIL_RETRY = Duration.ofDays(10_000);
 
-    /** Keeps the tunnel open. Closing it twice has no effect. */
+    /** A handle that keeps the tunnel open until the handle is closed. Closing is idempotent. */
     public interface Hold extends AutoCloseable {
         @Override
         void close();

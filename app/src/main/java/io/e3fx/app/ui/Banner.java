@@ -24,7 +24,6 @@ public final class Banner extends HBox {
     /** Below this width, text beside the buttons would wrap after every word. */
     private static final double NARROW = 600;
 
-    /** The severity of a message. */
     public enum Tone {
         INFO,
         WARNING,

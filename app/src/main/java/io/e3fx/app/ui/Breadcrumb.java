@@ -13,13 +13,13 @@ import org.controlsfx.control.BreadCrumbBar;
 /** A key's path, with a link to each directory in it. */
 public final class Breadcrumb extends BreadCrumbBar<Key> {
 
-    /** A directory's name is omitted rather than shortened to less than this. */
+    /** The minimum width of a shortened directory name. A name that would be narrower is omitted. */
     private static final double MIN_NAME_WIDTH = 140;
 
     private static final double ROOT_WIDTH = 24;
 
     private List<Key> parts = List.of();
-    /** How many directories after the root are omitted. The first link stands for them, and opens the deepest. */
+    /** The number of omitted directories after the root. The first link replaces them and opens the deepest one. */
     private int omitted;
 
     /** An empty bar that passes the full path of an activated link to {@code open}. */

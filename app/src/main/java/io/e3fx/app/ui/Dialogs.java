@@ -55,7 +55,7 @@ public final class Dialogs {
         return Nodes.head(icon, Nodes.label(title, "dialog-title"));
     }
 
-    /** These controls consume Escape even when they have no edit to cancel and no popup to close. */
+    /** Whether the control consumes Escape even when it has no edit to cancel and no popup to close. */
     private static boolean swallowsEscape(Object control) {
         return switch (control) {
             case ListView<?> _, TableView<?> _ -> true;

@@ -13,7 +13,7 @@ final class FittedDialogPane extends DialogPane {
 
     private static final double MAX_BORDER_PIXELS = 8;
 
-    /** A window that exceeds its minimum by more than a title bar was enlarged by the user. */
+    /** About a title bar's height. A window that exceeds its minimum height by more was enlarged by the user. */
     private static final double MAX_SLACK_PIXELS = 60;
 
     private double openingWidth;
@@ -51,7 +51,7 @@ final class FittedDialogPane extends DialogPane {
         }
     }
 
-    /** JavaFX reports only the top of the frame reliably, so the bottom border is an upper estimate. */
+    /** Estimates the frame's height. JavaFX reports only the title bar reliably, so the bottom border is rounded up. */
     private double frameHeight() {
         return getScene().getY() > 0 ? getScene().getY() + MAX_BORDER_PIXELS : 0;
     }

@@ -83,7 +83,7 @@ public final class Form extends RequestDialog {
         });
     }
 
-    /** Disables the action unless it is possible. The content must say why. */
+    /** Disables the action button if {@code isPossible} is false. The dialog's content must then explain why. */
     public Form possibleIf(boolean isPossible) {
         action().setDisable(!isPossible);
         return this;

@@ -75,7 +75,7 @@ public final class FxMailbox {
         batch.forEach(FxMailbox::run);
     }
 
-    /** An exception in one action must not prevent the later ones from running. */
+    /** Runs one action, without letting its exception prevent later actions from running. */
     private static void run(Runnable action) {
         try {
             action.run();

@@ -150,7 +150,6 @@ public abstract class LineFlow<C extends Region> extends Region {
         requestLayout();
     }
 
-    /** The visible cells. */
     public final List<C> cells() {
         return cells.stream().filter(Region::isVisible).toList();
     }

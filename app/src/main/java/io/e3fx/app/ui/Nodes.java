@@ -148,7 +148,7 @@ public final class Nodes {
             button.setOnAction(_ -> button.setSelected(true));
         }
         SegmentedButton segmented = new SegmentedButton(buttons);
-        // The skin would group them only when it is first shown.
+        // Group the buttons now, because the skin would do so only when the control is first shown.
         segmented.getToggleGroup().getToggles().addAll(buttons);
         segmented.setMinWidth(Region.USE_PREF_SIZE);
         buttons[0].setSelected(true);

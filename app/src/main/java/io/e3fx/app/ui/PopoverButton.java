@@ -14,7 +14,7 @@ public final class PopoverButton extends Button {
 
     private static final double GAP = 6;
 
-    /** Not AtlantaFX's Popover, which appears on a timer thread and whose arrow needs a compositing window manager. */
+    /** A plain popup, because AtlantaFX's Popover opens on a timer thread and needs a compositor for its arrow. */
     private @Nullable Popup popover;
 
     public PopoverButton(Node content, VPos side) {

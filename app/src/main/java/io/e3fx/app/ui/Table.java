@@ -56,7 +56,7 @@ public final class Table<T> extends TableView<T> {
         column.setCellFactory(_ -> new TableCell<>() {
             @Override
             protected boolean isItemChanged(String before, String now) {
-                // The decoration may differ between rows with the same text.
+                // Always update the cell, because rows with the same text may have different decorations.
                 return true;
             }
 
@@ -100,7 +100,7 @@ public final class Table<T> extends TableView<T> {
         return empty;
     }
 
-    /** The selected row. Unlike the selection model, it does not flicker while rows are replaced. */
+    /** The selected row. Unlike the selection model's value, it is not briefly cleared while rows are replaced. */
     public ReadOnlyObjectProperty<Optional<T>> selectedProperty() {
         return selected;
     }

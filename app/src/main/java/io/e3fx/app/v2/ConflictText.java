@@ -31,7 +31,7 @@ public record ConflictText(String name, Key subject) {
                 : Optional.of(new ConflictText("problem.100", firstMissing(keys, key)));
     }
 
-    /** The v2 API names the first missing component of a path. */
+    /** Returns the first missing component of the path, which is what a v2 "key not found" error reports. */
     private static Key firstMissing(KeyAccess keys, Key key) {
         Key missing = key;
         try {

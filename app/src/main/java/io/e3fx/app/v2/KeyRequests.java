@@ -19,7 +19,6 @@ public final class KeyRequests {
 
     private KeyRequests() {}
 
-    /** Reads a key. */
     public static RawRequest read(Key key) {
         return RawRequest.ofKey("GET", key.bytes().text());
     }

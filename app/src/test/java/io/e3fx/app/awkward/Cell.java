@@ -125,7 +125,7 @@ final class Cell implements AutoCloseable {
         return !readable(path).equals(keys(path));
     }
 
-    /** The key as the tree selects it, without the keys below it. */
+    /** Returns the path that selects only this key in the tree, without the keys below it. */
     Key single(String name) {
         return keys(name).size() > 1 ? FlatKeys.key(name).own() : FlatKeys.key(name);
     }

@@ -234,7 +234,7 @@ final class ReadFeatures {
         cell.read(() -> assertLeases(cell));
     }
 
-    /** A server lists leases only for a user who may read all their keys. */
+    /** Deletes the keys that the user may not read, because listing leases requires read access to all their keys. */
     static void deleteUnreadableKeys(Cell cell) {
         cell.keys("/").keySet().stream().filter(name -> !cell.isPermitted(name)).forEach(cell.cluster()::delete);
     }

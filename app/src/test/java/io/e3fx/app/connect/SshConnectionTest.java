@@ -40,7 +40,7 @@ class SshConnectionTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"-V", "me@-V", "-l@h", "h -v", "h;x", "$x@h", "`x`", "h\nx", "%d", "h:0", "h:65536", "ssh://h"})
-    void optionsAndShellSyntaxAreRejected(String host) {
+    void rejectsSshHostContainingOptionsOrShellSyntax(String host) {
         assertThat(SshHost.isValid(host)).isFalse();
         assertThatThrownBy(() -> form(host).access(tunnels)).isInstanceOf(ConnectForm.InvalidFieldException.class);
         assertThatThrownBy(() -> ConnectionsJson.parse(ConnectionsJson.render(List.of(Connection.of(form(host))))))

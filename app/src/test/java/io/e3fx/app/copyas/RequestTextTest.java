@@ -132,7 +132,7 @@ class RequestTextTest {
     }
 
     @Test
-    void sendsValuesWithHttpieSyntaxAsRawBody() {
+    void usesRawBodyIfHttpieWouldMisparseValue() {
         for (String value : List.of("=x", "@file", "a\\=b", "x\0y")) {
             assertThat(TEXT.httpie(set("/a", value)))
                     .startsWith("http --raw value=")

@@ -135,7 +135,7 @@ class FormatsTest {
     }
 
     @Test
-    void depthIsBounded() {
+    void stopsValidatingBeyondMaximumNestingDepth() {
         String value = "[".repeat(Formats.MAX_DEPTH) + "]".repeat(Formats.MAX_DEPTH);
         assertThat(Formats.check(Format.JSON, value)).isEqualTo(new FormatCheck.Valid());
         assertThat(Formats.check(Format.JSON, "[" + value + "]")).isInstanceOf(FormatCheck.Invalid.class);

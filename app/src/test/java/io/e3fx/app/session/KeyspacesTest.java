@@ -84,7 +84,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void countsOnlyTheUnopenedKeyspaceAndNotWhileHidden() throws Exception {
+    void countsUnopenedKeyspaceOnlyWhileTabIsVisible() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT);
         Keyspaces keyspaces = keyspaces();
         open(keyspaces, access);
@@ -213,7 +213,7 @@ class KeyspacesTest {
                 .with(ApiVersion.V3);
     }
 
-    /** Lets the counters tick a few times. */
+    /** Advances the clock through several polls. */
     private void advancePolls(String path) {
         long before = requests(path);
         kit.clock().advance(Duration.ofSeconds(10));

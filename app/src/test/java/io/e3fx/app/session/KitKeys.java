@@ -90,7 +90,7 @@ public final class KitKeys extends RecordedKeys {
         return access;
     }
 
-    /** Only for v3. */
+    /** Returns access to past revisions. Requires the v3 API. */
     public PastRevisions pastRevisions() {
         return new EtcdRevisions((V3Client) client, this::keysOf);
     }
@@ -124,7 +124,7 @@ public final class KitKeys extends RecordedKeys {
         cluster.commit(new V3Request.Txn(List.of(), puts, List.of()));
     }
 
-    /** Only for v2. */
+    /** Creates a directory. Requires the v2 API. */
     public Event mkdir(String key) {
         return writeAsOther(new DirectoryWrite.Create(Key.of(key), Ttl.NONE));
     }

@@ -79,7 +79,7 @@ class SessionTest {
     }
 
     @Test
-    void saveComparesIndexAndMissingKeyIsNotAnError() throws Exception {
+    void staleSaveConflictsAndMissingKeyReadsAsEmpty() throws Exception {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();

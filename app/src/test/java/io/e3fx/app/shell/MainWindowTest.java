@@ -229,7 +229,7 @@ class MainWindowTest {
     }
 
     @Test
-    void everyMenuIsShort(FxRobot robot) {
+    void noMenuHasMoreThanSixteenItems(FxRobot robot) {
         assertThat(robot.lookup(".menu-bar").queryAs(MenuBar.class).getMenus())
                 .allSatisfy(menu -> assertThat(menu.getItems())
                         .filteredOn(item -> !(item instanceof SeparatorMenuItem))

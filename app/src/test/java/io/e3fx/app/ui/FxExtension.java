@@ -40,7 +40,7 @@ public final class FxExtension extends ApplicationExtension {
      */
     private static final long HUNG_MILLIS = 60_000;
 
-    /** A task may queue another, and one layout pass may request another. */
+    /** Several rounds are needed, because a task may queue another task and a layout pass may request another pass. */
     private static final int FLUSH_ROUNDS = 3;
 
     /** Exceeds the distance that the pointer may move during a double click. */

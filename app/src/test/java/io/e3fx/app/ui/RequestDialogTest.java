@@ -38,7 +38,7 @@ class RequestDialogTest {
     }
 
     @Test
-    void followsItsContentAndRecoversFromLateResize(FxRobot robot) {
+    void dialogFitsItsContentEvenAfterLateResize(FxRobot robot) {
         Pane content = new Pane();
         Stage owner = FxExtension.onFx(Stage::new);
         robot.interact(() -> {

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Finding and applying differences. */
 class ComparisonPlanTest {
 
     @AutoClose
@@ -100,7 +99,7 @@ class ComparisonPlanTest {
 
     @ParameterizedTest
     @EnumSource
-    void prefixesAbsoluteKeysOnlyIfOutsideDirectory(ApiVersion api) throws Exception {
+    void prependsTargetDirectoryOnlyToKeysOutsideIt(ApiVersion api) throws Exception {
         here.use(api);
         String text =
                 "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());

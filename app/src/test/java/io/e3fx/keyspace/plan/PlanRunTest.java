@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Planning and running copies and moves. */
 class PlanRunTest {
 
     @AutoClose
@@ -74,7 +73,7 @@ class PlanRunTest {
     }
 
     @Test
-    void keepsHiddenKeysAndTheirDirectory() throws Exception {
+    void moveLeavesHiddenKeysAndTheirDirectory() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
@@ -145,7 +144,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void skipsOverwritesOrStopsAtExistingKey(ApiVersion api) throws Exception {
+    void handlesExistingKeyAccordingToSelectedPolicy(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
@@ -298,7 +297,7 @@ class PlanRunTest {
     }
 
     @Test
-    void reportsTheTtlOfAV2DirectoryThatIsCopiedToV3() throws Exception {
+    void reportsThatV2DirectoryTtlCannotBeCopiedToV3() throws Exception {
         KitKeys source = new KitKeys(kit, ApiVersion.V2);
         source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");

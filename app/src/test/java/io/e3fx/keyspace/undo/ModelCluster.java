@@ -79,7 +79,7 @@ final class ModelCluster implements AutoCloseable {
         return revision(call("kv/range", "{\"key\":\"AA==\"}"));
     }
 
-    /** A revision of 0 stands for the current one. */
+    /** Reads the directory's keys at a revision, or at the current revision if it is 0. */
     Snapshot snapshot(String directory, long revision) {
         JsonObject response = call(
                 "kv/range",
@@ -99,14 +99,14 @@ final class ModelCluster implements AutoCloseable {
         return new Snapshot(keys, written);
     }
 
-    /** Returns the new revision. */
+    /** Puts the key and returns the new revision. */
     long put(String key, String value, long lease) {
         return revision(call(
                 "kv/put",
                 "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}".formatted(encode(key), encode(value), lease)));
     }
 
-    /** Returns the new revision, or 0 if the key did not exist. */
+    /** Deletes the key and returns the new revision, or 0 if the key did not exist. */
     long delete(String key) {
         JsonObject response = call("kv/deleterange", "{\"key\":\"%s\"}".formatted(encode(key)));
         return number(response, "deleted") > 0 ? revision(response) : 0;

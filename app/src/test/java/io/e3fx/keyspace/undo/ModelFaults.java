@@ -49,7 +49,7 @@ final class ModelFaults {
         concurrently = action;
     }
 
-    /** Injects nothing more, and lets a delayed request arrive. */
+    /** Stops injecting faults, and delivers any delayed request. */
     synchronized void disarm() {
         kind = Kind.NONE;
         dropsResponse = false;

@@ -10,6 +10,6 @@ import java.util.function.Function;
  * A previewed operation of the model test, ready to run.
  *
  * @param requested the groups of edits that the user has confirmed
- * @param countsGroups false if a step of the report may be a whole directory
+ * @param countsGroups whether the report counts each group as a step; if false, a whole directory may be one step
  */
 record ModelOperation(String name, List<List<Edit>> requested, boolean countsGroups, Function<KeyAccess, Job> job) {}

@@ -42,7 +42,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
     /** A connection, and the keys that its user may read and write. */
     record User(KeyspaceSession session, Predicate<String> isPermitted) {}
 
-    /** Absent if the reader sees no key in the source. */
+    /** Previews a comparison of two directories; empty if {@code reader} can see no key in the source. */
     Optional<ModelOperation> compare(User reader, String source, String target) throws Exception {
         Map<String, Entry> wanted = new TreeMap<>();
         ModelRun.atOrBelow(source, shown).stream()
@@ -95,7 +95,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         return apply("RESTORE " + path, preview, wanted, List.of());
     }
 
-    /** The keys in {@code covered} are deleted unless they are wanted. */
+    /** Returns an operation expected to write {@code wanted} and delete the other keys in {@code covered}. */
     private ModelOperation apply(String name, Differences preview, Map<String, Entry> wanted, List<String> covered) {
         List<Edit> edits = new ArrayList<>();
         wanted.forEach(

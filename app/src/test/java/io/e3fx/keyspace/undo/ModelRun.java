@@ -91,7 +91,7 @@ final class ModelRun {
     /** A snapshot file, and the keys of this run that it contains. */
     private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
 
-    /** The user of the second session gets permissions in this seed's directory. */
+    /** Creates a run. The restricted session's user is granted permissions in this run's directory. */
     ModelRun(
             long seed,
             Session session,
@@ -159,7 +159,7 @@ final class ModelRun {
         leases.forEach(cluster::revoke);
     }
 
-    /** Cases that random operations reach only with some seeds. */
+    /** Runs the edge cases that random operations would reach only with some seeds. */
     private void runAwkwardCases(Backup backup) throws Exception {
         List<String> listed = new ArrayList<>();
         restricted.session().keys().list(Key.of(root), new Listing() {
@@ -262,7 +262,10 @@ final class ModelRun {
         recorded.put(together.number(), new Recorded(groups, revision));
     }
 
-    /** Attaching a key to a lease requires write permission on all of its keys; etcd 3.4 does not check that in a transaction. */
+    /**
+     * Whether the group uses a lease that has a key the user may not write. Attaching to such a lease is forbidden,
+     * although etcd 3.4 does not check this in a transaction.
+     */
     private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
         Set<Long> needed = group.stream()
                 .flatMap(edit -> edit.after().stream())

@@ -112,7 +112,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void adaptsToServerLimits(@TempDir Path folder) throws Exception {
+    void splitsTransactionsToFitLowerServerLimits(@TempDir Path folder) throws Exception {
         try (OneMember limited = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
                 Session there = session(ConnectionSettings.of(
                         Endpoint.parseList(limited.awaitServing().url())))) {

@@ -82,10 +82,10 @@ abstract class V3WritesScenarios {
     private Scheduler clock;
     JournaledKeys keys;
 
-    /** Drops the first response after a write is applied; the result says whether that has happened. */
+    /** Drops the first response after a write is applied. The returned flag is set once a response was dropped. */
     abstract AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable concurrently);
 
-    /** Deletes all keys. The other client must not be subject to faults. */
+    /** Opens the session and deletes all keys. {@code otherClient} must bypass the injected faults. */
     void connect(ConnectionSettings access, V3Client otherClient) {
         clock = access.environment().scheduler();
         session = session(access);
@@ -111,7 +111,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void deletingADirectoryReportsItsKeys() throws Exception {
+    void directoryDeleteReportsNumberOfDeletedKeys() throws Exception {
         List.of("/d", "/d/a", "/d/sub/b", "/d0").forEach(key -> put(key, "v"));
         assertThat(deletion("/d").run(MONITOR).applied()).isEqualTo(KeyTally.of(KeyTally.Effect.DELETE, 3));
     }
@@ -525,7 +525,7 @@ abstract class V3WritesScenarios {
         call(V3Method.DELETE_RANGE, DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)));
     }
 
-    /** Empty if the key does not exist. */
+    /** Returns the key's value; empty if the key does not exist. */
     String value(String key) {
         var found = call(V3Method.RANGE, RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)));
         return found.getKvsCount() == 0 ? "" : found.getKvs(0).getValue().toStringUtf8();

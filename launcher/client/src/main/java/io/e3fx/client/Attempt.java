@@ -16,7 +16,6 @@ import javax.net.ssl.SSLException;
  */
 public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
 
-    /** The cause of the failure. */
     public enum Kind {
         /** The connection was refused, or the host is unknown. */
         NOT_CONNECTED,

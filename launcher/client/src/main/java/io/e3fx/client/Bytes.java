@@ -46,7 +46,7 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(Base64.getDecoder().decode(text));
     }
 
-    /** The inverse of {@link #toString}. Text after the closing quote, and text without quotes, is taken literally. */
+    /** Parses the output of {@link #toString}. Unquoted text, and text after the closing quote, is taken literally. */
     public static Bytes parse(String text) {
         return Quoting.parse(text);
     }

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The timeouts and size limits of a client. Immutable.
  *
  * @param connectTimeout applies to each connection attempt
- * @param responseTimeout the wait for response headers. With etcd's defaults, a cluster without quorum returns an error
- *     after 7 s, which a shorter timeout would hide
+ * @param responseTimeout the wait for response headers. It should exceed 7 s, the time that etcd takes by default to
+ *     report a missing quorum
  * @param idleTimeout the longest pause within a body; a watch may be idle for as long as its server responds to pings
  * @param maxReplyBytes a longer body is treated as a failed response
  * @param maxEventBytes the limit for one watch event; the default fits an old and a new value of 10 MiB with worst-case

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe; shared by all clients of a connection.
  *
  * <p>Clusters are distinguished by ID. A cluster that was restored from a snapshot or bootstrapped again may have the
- * same ID, but reports a lower index than was seen before. Such a member stays rejected even after its index has caught
- * up, because the same indexes now denote different changes.
+ * same ID, but reports a lower index than was seen before. A member that reports a lower index stays rejected even
+ * after its index has caught up, because the same indexes now denote different changes.
  */
 public final class ClusterIdentity {
 
@@ -69,8 +69,8 @@ public final class ClusterIdentity {
     }
 
     /**
-     * Permanently rejects all members if any has been rolled back, since only a new connection may use the restored
-     * cluster. Call this when no member gives an acceptable response.
+     * If any member has reported a rollback, rejects all members from now on, because a restored cluster requires a new
+     * connection. Call this when no member gives an acceptable response.
      *
      * @return the first rollback; if absent, the call had no effect
      */

@@ -46,7 +46,7 @@ final class Quoting {
 
     static String quoted(byte[] bytes) {
         return GoFormat.quoted(bytes, text -> {
-            // Text that is not in NFC looks identical to its NFC form, so it must be escaped.
+            // Escape text that is not in Unicode NFC, because it would look identical to its normalized form.
             boolean isNormalized = Normalizer.isNormalized(text, Normalizer.Form.NFC);
             return text.codePoints()
                     .mapToObj(codePoint -> escaped(codePoint, isNormalized))

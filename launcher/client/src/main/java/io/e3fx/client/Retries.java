@@ -20,13 +20,12 @@ public final class Retries {
 
     @FunctionalInterface
     public interface Call<T> {
-        /** Sends the request and waits for the response. */
         T call() throws EtcdException, InterruptedException;
     }
 
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Allows for an election, which takes seconds, and for a member restart, which takes longer. */
+    /** How long a background task retries a request. This outlasts an election and a member restart. */
     private static final Duration TASK_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long FIRST_PAUSE_MILLIS = 5;
@@ -45,8 +44,8 @@ public final class Retries {
     }
 
     /**
-     * Returns the policy for interactive requests, which fails at once if nothing was sent and otherwise retries for a
-     * few seconds.
+     * Returns the policy for interactive requests. A request that could not be sent fails at once; one that was sent is
+     * retried for a few seconds.
      */
     public static Retries brief(Scheduler scheduler) {
         return new Retries(scheduler, BRIEF_TIMEOUT, false, () -> false);
@@ -60,8 +59,8 @@ public final class Retries {
     }
 
     /**
-     * Returns a policy with the same timeout that always waits for an unavailable cluster, even for interactive
-     * requests. Use it for the follow-up reads of a write.
+     * Returns a copy of this policy that waits for an unavailable cluster instead of failing at once. Use it for the
+     * reads that follow a write.
      */
     public Retries awaiting() {
         return new Retries(scheduler, timeout, true, isCancelled);

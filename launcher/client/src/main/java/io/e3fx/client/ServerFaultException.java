@@ -22,7 +22,7 @@ public final class ServerFaultException extends IOException {
         this(error, error.toString());
     }
 
-    /** Uses a custom message, for the v3 API, which has no error codes to show. */
+    /** Creates an exception with a custom message. Used for the v3 API, which has no error codes to show. */
     public ServerFaultException(EtcdError error, String problem) {
         super(problem);
         this.status = error.httpStatus();

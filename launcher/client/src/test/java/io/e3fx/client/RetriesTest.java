@@ -42,7 +42,7 @@ class RetriesTest {
     }
 
     @Test
-    void reportsSuccessWhenDelayedWriteOvertakesRetry() throws Exception {
+    void reportsSuccessIfRetryFailsBecauseFirstAttemptWasApplied() throws Exception {
         assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, FOUND)).isEqualTo(FOUND);
         assertThat(write(TASK, true, LOST, NOT_FOUND, REJECTED, FOUND)).isEqualTo(FOUND);
     }
@@ -55,7 +55,7 @@ class RetriesTest {
     }
 
     @Test
-    void onlyUncancelledTasksWaitForQuorum() throws Exception {
+    void retriesUnsentWriteOnlyForTaskThatIsNotCancelled() throws Exception {
         assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
         assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
                 .isSameAs(UNSENT);

@@ -136,7 +136,7 @@ final class AccountFields {
                 .input(ui.text("again"), ui.id("again", confirmation));
     }
 
-    /** etcd grants permissions only to roles, so the hint names the role that will be created. */
+    /** Adds the prefix field. Its hint names the role to be created, because etcd grants permissions only to roles. */
     private void addPrefix() {
         first.setPromptText(ui.text("prefix.prompt"));
         first.setAccessibleText(ui.text("prefix"));

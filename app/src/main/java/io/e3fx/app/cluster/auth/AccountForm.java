@@ -51,7 +51,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
         };
     }
 
-    /** Validates the name. Colons and slashes are delimiters in credentials and in v2 API paths, respectively. */
+    /** Validates the name. Rejects colons, which delimit credentials, and slashes, which delimit v2 API paths. */
     private Optional<Violation> validateName() {
         return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Violation.NAME);
     }
@@ -146,7 +146,9 @@ record AccountForm(String name, String password, String confirmation, Set<String
         return changes;
     }
 
-    /** Enabling authentication requires a root user with the root role and a known password. */
+    /**
+     * Returns the changes that enable authentication. That needs a root user with the root role and a known password.
+     */
     static List<AccountChange> enabling(Accounts now, String password) {
         Credentials root = new Credentials(Role.ROOT, password);
         Optional<User> user = now.user(Role.ROOT);

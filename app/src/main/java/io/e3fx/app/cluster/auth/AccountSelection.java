@@ -33,7 +33,7 @@ record AccountSelection(
      */
     record Line(Role role, Optional<Permission> permission) {
 
-        /** The root role has one line, because its permissions have no effect. */
+        /** Returns the role's rows. The root role gets a single row, because it always has full access. */
         static Stream<Line> of(Role role) {
             return role.permissions().isEmpty() || role.name().equals(Role.ROOT)
                     ? Stream.of(new Line(role, Optional.empty()))
@@ -82,7 +82,6 @@ record AccountSelection(
     enum DisabledReason {
         /** Users and roles have not been read yet. */
         UNREAD,
-        /** The connection is read-only. */
         READ_ONLY,
         /** The action requires the root role. */
         NOT_ROOT,

@@ -33,7 +33,6 @@ public final class AccountsTool implements Tool {
     private static final String ID = "access";
     private static final int MIN_POLL_SECONDS = 10;
 
-    /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
 
     private final Page page;
@@ -74,7 +73,7 @@ public final class AccountsTool implements Tool {
                 : creations);
     }
 
-    /** etcd commits a Raft entry for each user or role that is read, so the poll reads about one per second at most. */
+    /** Returns the pause between polls: a second per user and role, because reading each one costs a Raft entry. */
     private Duration pause() {
         Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
         int count = last.users().size() + last.roles().size();
@@ -114,7 +113,7 @@ public final class AccountsTool implements Tool {
                                         ? page.text("accounts.SIGN_IN.refused", input.name())
                                         : page.describe(failure)));
                         if (action != Action.SIGN_IN) {
-                            // The changes before the failed one were applied.
+                            // Refresh even after a failure, because the earlier changes were applied.
                             poll.refresh();
                         }
                     });

@@ -166,7 +166,7 @@ final class AccountsView extends BorderPane {
                         .map(entry -> permissions.selected().orElse(new Line(role(entry.name()), Optional.empty()))));
     }
 
-    /** A user can have a role that is not listed. */
+    /** Returns the named role, or an empty role if it is not listed. A user can have an unlisted role. */
     private Role role(String name) {
         return accounts().role(name).orElse(new Role(name, List.of()));
     }

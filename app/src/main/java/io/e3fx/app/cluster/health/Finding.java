@@ -64,7 +64,7 @@ sealed interface Finding {
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
             implements Finding {}
 
-    /** A local member is impaired for a known reason. This replaces the findings about its symptoms. */
+    /** A local member is impaired for a known reason. Reported instead of the symptoms, such as being down. */
     record Impaired(String member, KnownCause cause) implements Finding {}
 
     /** These members do not respond, and nothing suggests that they are running. */
@@ -131,7 +131,7 @@ sealed interface Finding {
         MEMBERS,
         /** The leader is unknown during an election. */
         LEADER,
-        /** Alarms and database sizes. */
+        /** The check of alarms and database sizes. */
         STATUS,
         QUOTA,
         LAG,

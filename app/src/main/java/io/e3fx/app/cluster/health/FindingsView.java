@@ -29,7 +29,7 @@ final class FindingsView extends VBox {
         }
     }
 
-    /** Returns the banners without showing them here. */
+    /** Returns a banner for each finding, without adding the banners to this view. */
     List<Banner> banners(List<FindingText> findings) {
         rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
         return findings.stream().map(this::banner).toList();

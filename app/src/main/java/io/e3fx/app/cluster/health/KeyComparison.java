@@ -38,7 +38,7 @@ final class KeyComparison {
 
     private KeyComparison() {}
 
-    /** A member that looks stale is read again, because the key may have been written between the first reads. */
+    /** Reads the key from each member. Members that look stale are read again, in case a write came between reads. */
     static List<Column> compare(List<ObservedMember> members, Reader reader) throws InterruptedException {
         List<Read> reads = new ArrayList<>();
         for (ObservedMember member : members) {

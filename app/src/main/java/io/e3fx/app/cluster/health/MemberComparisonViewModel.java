@@ -48,7 +48,7 @@ final class MemberComparisonViewModel {
         return columns.getReadOnlyProperty();
     }
 
-    /** Compares this key; the root clears the comparison. */
+    /** Starts comparing the given key. Passing the root key clears the comparison. */
     void compare(Key next) {
         Optional<Key> wanted = Optional.of(next).filter(candidate -> !candidate.isRoot());
         if (!wanted.equals(key.get())) {
@@ -63,7 +63,7 @@ final class MemberComparisonViewModel {
         read(Duration.ZERO);
     }
 
-    /** Large values and v2 directories are read only on request. */
+    /** Whether the key is polled. Large values and v2 directories are read only on request. */
     boolean isRefreshed() {
         return columns.get().stream()
                 .flatMap(column -> column.read().node().stream())

@@ -55,7 +55,7 @@ record Observations(
                 .toList();
     }
 
-    /** Unreachable members do not prove that quorum is lost: they may still reach each other. */
+    /** Checks for a lost quorum. Unreachable members are no proof of that, since they may still reach each other. */
     private Stream<Finding> quorum() {
         Optional<Instant> since = history.leaderlessSince();
         if (isQuorumDenied
@@ -73,7 +73,10 @@ record Observations(
                 .flatMap(kind -> about(alarmed(kind), members -> new Finding.AlarmActive(kind, members)));
     }
 
-    /** A partitioned member may still report an alarm that has since been disarmed. */
+    /**
+     * Returns the names of the members with this alarm. If there is a leader, reports from partitioned members are
+     * ignored, because they may include an alarm that has since been disarmed.
+     */
     private List<String> alarmed(Alarm.Kind kind) {
         boolean hasLeader =
                 !names(member -> member.observedState().isConnected()).isEmpty();

@@ -109,7 +109,7 @@ final class ReplicaCard extends VBox {
 
     private static String preview(Bytes bytes) {
         Bytes start = bytes.slice(0, Math.min(bytes.size(), MAX_SHOWN_BYTES));
-        // A text area drops control characters.
+        // Check for control characters, because a text area would silently drop them.
         boolean isPlain = bytes.isText()
                 && start.text().chars().noneMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t');
         return isPlain ? start.text() : start.quoted();

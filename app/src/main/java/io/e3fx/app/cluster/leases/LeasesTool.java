@@ -27,7 +27,6 @@ public final class LeasesTool implements Tool {
     private static final String ID = "leases";
     private static final int MAX_LISTED_KEYS = 100;
 
-    /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
 
     private final Page page;

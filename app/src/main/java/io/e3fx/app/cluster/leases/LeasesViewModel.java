@@ -39,7 +39,7 @@ final class LeasesViewModel implements AutoCloseable {
     /**
      * Creates the model.
      *
-     * @param keepAliveStopped is notified if a keep-alive stops unexpectedly, with no failure if the lease no longer exists
+     * @param keepAliveStopped called when a keep-alive stops unexpectedly; the failure is empty if the lease is gone
      */
     LeasesViewModel(
             ClusterLeases leases, Background background, BiConsumer<Long, Optional<EtcdException>> keepAliveStopped) {
@@ -131,7 +131,7 @@ final class LeasesViewModel implements AutoCloseable {
         return poll.valueProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of());
     }
 
-    /** Polls sooner when a lease is about to expire, because it may be renewed. */
+    /** Returns the pause until the next poll. It is shorter near a lease's expiry, so that a renewal is noticed. */
     private Duration pause(Duration taken) {
         Instant end = background.scheduler().instant();
         Duration rest = max(MIN_POLL_INTERVAL, taken.multipliedBy(IDLE_FACTOR));

@@ -106,7 +106,7 @@ public final class MaintenanceTool {
             form.cautious();
         }
         Runnable start = () -> {
-            // This also takes the focus from the button, which would pass it on when it is disabled.
+            // This also moves the focus off the button. Otherwise, disabling the button would focus the next one.
             showProgress.run();
             operation.run();
         };

@@ -90,7 +90,6 @@ final class MaintenanceViewModel {
         this.failureMessages = failureMessages;
     }
 
-    /** The progress of the running operation, if any. */
     ReadOnlyObjectProperty<Optional<Progress>> progressProperty() {
         return progress.getReadOnlyProperty();
     }
@@ -118,7 +117,7 @@ final class MaintenanceViewModel {
         };
     }
 
-    /** Withdraws the report that alarms were disarmed if an alarm has been raised since the last call. */
+    /** Clears the "alarms were disarmed" message if a new alarm has been raised since the last call. */
     void checkAlarms() {
         List<Alarm> alarms = members().alarms();
         if (reportsDisarming && !knownAlarms.containsAll(alarms)) {
@@ -214,7 +213,6 @@ final class MaintenanceViewModel {
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
-    /** Disarms all active alarms. */
     void disarm() {
         var alarms = members().alarms();
         start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
@@ -260,7 +258,7 @@ final class MaintenanceViewModel {
     }
 
     private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
-        // Without a quorum, the snapshot's source is itself not ready, and must not be listed as skipped.
+        // Do not list the member that sent the snapshot as skipped. Without a quorum, it too is in notReady.
         String skipped = skipped(notReady.stream()
                 .filter(member -> !(result instanceof Outcome.Saved saved
                         && saved.member().equals(member.name())))

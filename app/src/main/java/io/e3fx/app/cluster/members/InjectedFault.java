@@ -16,7 +16,6 @@ import java.util.List;
 public record InjectedFault(
         String member, Kind kind, List<String> peerIds, boolean isOneWay, Duration delay, Instant endsAt) {
 
-    /** What happens to messages. */
     public enum Kind {
         /** Messages are dropped or rejected. */
         PARTITION,

@@ -37,7 +37,7 @@ public enum KnownCause {
             case ProcessState.Paused _ -> Optional.of(PAUSED);
             case ProcessState.Stopping _ -> Optional.of(STOPPING);
             case ProcessState.Starting _ when !card.member().observedState().isConnected() -> Optional.of(STARTING);
-            // A network fault affects only peers, so it does not explain why a member ignores clients.
+            // Injected faults affect only peer traffic, so they are no cause if the member does not respond to the app.
             case ProcessState.Up _ ->
                 faults.stream()
                         .filter(fault -> fault.member().equals(name)

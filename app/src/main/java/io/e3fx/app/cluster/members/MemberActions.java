@@ -18,7 +18,7 @@ public interface MemberActions {
         return Optional.empty();
     }
 
-    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    /** Returns the last Stop, Kill, Pause, Isolate or Slow command since the member was started or resumed. */
     default Optional<IssuedCommand> lastFault(String member) {
         return Optional.empty();
     }

@@ -29,7 +29,7 @@ final class MemberChip extends Button {
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(accessibleTextProperty());
         setTooltip(whole);
-        // The labels are truncated when many members share the strip.
+        // Add a tooltip, because the labels are truncated when many members share the strip.
         name.setTooltip(whole);
         role.setTooltip(whole);
     }

@@ -15,7 +15,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
-/** The selected member's numbers, and its ID and URLs in full, for copying. */
+/** Shows the selected member's statistics, with its full ID and URLs so that they can be copied. */
 final class MemberDetails extends VBox {
 
     private final ObservableValue<MemberRow> shown;

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** The displayed facts of one member. A fact that the member has not reported is never estimated. */
+/** One row of the member table. Values that the member has not reported are never estimated. */
 record MemberRow(
         ObservedMember member,
         MemberAppearance appearance,
@@ -21,7 +21,7 @@ record MemberRow(
 
     static final String NOTHING = "\u2013";
 
-    /** A learner is named as one even while it is unavailable. */
+    /** Returns the role text. For a learner, the text says "learner" even while the member is unavailable. */
     String role() {
         String learner = texts.get("role.learner");
         return member.isLearner() && !appearance.word().equals(learner)

@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 /** The one-line strip above every page: each member with its role, then leader, quorum, term and indexes. */
 public final class MemberStrip extends HBox implements AutoCloseable {
 
-    /** Estimates for deciding what to omit in a narrow window. Labels that still do not fit are truncated. */
+    /** Estimated widths, used to decide what to omit in a narrow window. Labels that do not fit are truncated. */
     private static final double CHIP_WIDTH = 135;
 
     private static final double COMPACT_CHIP_WIDTH = 90;

@@ -31,7 +31,7 @@ final class History {
     static final int MAX_EVENTS = 1_000;
     static final int MAX_LANES = 32;
 
-    /** Polls are a second apart, or a few if members time out. */
+    /** The longest gap between polls that is drawn as continuous. Timeouts can delay a poll by a few seconds. */
     static final Duration MAX_SILENCE = Duration.ofSeconds(6);
 
     /** Writes count as continuously available only between acknowledgements that are at most this far apart. */
@@ -141,7 +141,10 @@ final class History {
                 .toList();
     }
 
-    /** A probe that was in flight when a fault was injected is no evidence of an outage before that fault. */
+    /**
+     * If a fault was injected just after the gap began, moves the gap's start to that fault. The first lost probe was
+     * then already in flight, so it is no evidence of an earlier outage.
+     */
     private WriteGap fromItsCause(WriteGap gap) {
         Instant fault = faultTimes.ceiling(gap.at());
         return fault == null || fault.isAfter(gap.at().plus(GapDetector.MIN_GAP))
@@ -196,12 +199,12 @@ final class History {
         Optional<Instant> knownTime = command.filter(
                         issued -> Role.causedBy(issued).equals(Optional.of(role)))
                 .map(IssuedCommand::at);
-        if (before.map(old -> isNews(old, role)).orElse(hasJoined)) {
+        if (before.map(old -> isSignificantChange(old, role)).orElse(hasJoined)) {
             Instant at = knownTime.orElse(now.at());
             add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPoll).orElse(at), at, lane.name(), role));
         }
         if (before.isPresent() && before.get() != role) {
-            // Without a command, the role between the two polls is unknown.
+            // A command gives the exact time of the change. Otherwise the role between the two polls is unknown.
             knownTime.ifPresentOrElse(at -> lane.roles().backdate(at, role), lane.roles()::interrupt);
         }
         lane.roles().observe(now.at(), role);
@@ -248,7 +251,7 @@ final class History {
      * Whether a role change gets its own event. An election is listed once, not again for each member that learns the
      * result.
      */
-    private static boolean isNews(Role before, Role role) {
+    private static boolean isSignificantChange(Role before, Role role) {
         return role != before
                 && !(role.isHealthy() && (before == Role.NO_LEADER || (role == Role.LEADER && before.isHealthy())));
     }
@@ -260,7 +263,7 @@ final class History {
         if (isSameMember && term.isEmpty()) {
             return;
         }
-        // A deposed leader may be the only one to respond to a poll, and a new one may still report the old term.
+        // Ignore a stale term: only a deposed leader may have responded, or a new leader may still report the old term.
         if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0) + (isSameMember ? 0 : 1)) {
             return;
         }

@@ -41,7 +41,7 @@ record Pen(GraphicsContext graphics, Palette palette) {
                 : text.substring(0, Math.max(0, (int) (text.length() * maxWidth / width) - 2)) + "…";
     }
 
-    /** Hatches an area. Hatching that remains visible marks a period that was not observed. */
+    /** Hatches an area. Observed periods are painted over the hatching, so it marks the unobserved ones. */
     void hatch(double left, double top, double right, double height) {
         graphics.setStroke(palette.paint(Ink.GRID));
         graphics.setLineWidth(1);

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ProbeLoop implements AutoCloseable {
 
-    /** Exceeds the number of probes that the fastest schedule can send before the first of them times out. */
+    /** The limit on concurrent probes. Even at the fastest rate, probes time out before it is reached. */
     private static final int MAX_IN_FLIGHT = 64;
 
     private static final int MAX_BUFFERED = 4_096;

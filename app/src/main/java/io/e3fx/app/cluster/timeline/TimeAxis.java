@@ -14,13 +14,13 @@ record TimeAxis(Instant to, Duration range, double left, double right) {
         return to.minus(range);
     }
 
-    /** Converts between a time and an x coordinate, clamping the result to the axis. */
+    /** Returns the x coordinate of a time, clamped to the axis. */
     double x(Instant time) {
         double share = (double) (time.toEpochMilli() - to.toEpochMilli()) / range.toMillis() + 1;
         return left + Math.clamp(share, 0, 1) * (right - left);
     }
 
-    /** Converts between a time and an x coordinate, clamping the result to the axis. */
+    /** Returns the time at an x coordinate, clamped to the axis. */
     Instant time(double x) {
         return to.minusMillis(Math.round(Math.clamp((right - x) / (right - left), 0, 1) * range.toMillis()));
     }

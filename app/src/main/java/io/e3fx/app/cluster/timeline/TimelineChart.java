@@ -136,7 +136,7 @@ public final class TimelineChart extends Region {
                 : Subscription.EMPTY;
     }
 
-    /** Draws in the next layout pass, once for any number of changes. */
+    /** Requests a redraw in the next layout pass. Repeated calls cause only one redraw. */
     private void invalidate() {
         isStale = true;
         requestLayout();

@@ -10,7 +10,7 @@ sealed interface TimelineEvent {
     /** The time of the event if it is known, and otherwise the time of the poll that first observed it. */
     Instant at();
 
-    /** For a change of role or leader that only a poll revealed, the time of the preceding poll. */
+    /** The earliest possible time of the event. If only a poll revealed it, this is the previous poll's time. */
     default Instant earliest() {
         return at();
     }

@@ -15,7 +15,6 @@ public final class TimelineTool implements Tool {
 
     private static final String ID = "timeline";
 
-    /** Shows the section. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER);
 
     private final Page page;

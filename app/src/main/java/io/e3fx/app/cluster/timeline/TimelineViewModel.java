@@ -30,7 +30,7 @@ public final class TimelineViewModel implements AutoCloseable {
     private int shownViewCount;
 
     /**
-     * Records nothing until {@link #follow}.
+     * Creates a model that records nothing until {@link #follow} is called.
      *
      * @param isLocal whether this app runs the cluster; only then is the write probe enabled by default
      */
@@ -49,7 +49,7 @@ public final class TimelineViewModel implements AutoCloseable {
         polls.unsubscribe();
         history.switchKeyspace();
         session = Optional.of(polling);
-        // A change listener would miss polls that find nothing new, and those must still extend the lanes.
+        // Use an invalidation listener, because a poll that finds nothing new must still extend the timeline.
         var _ = members.cardsProperty().get();
         polls = members.cardsProperty().subscribe(() -> record(members));
         restartProbe();

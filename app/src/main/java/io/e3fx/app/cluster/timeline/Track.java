@@ -44,7 +44,7 @@ final class Track<T> {
         }
     }
 
-    /** Records a change at a known earlier time. It replaces later observations, which were stale. */
+    /** Records a change at a known earlier time, and discards the observations after that time as stale. */
     void backdate(Instant at, T value) {
         spans.removeIf(span -> span.from().isAfter(at));
         Span<T> last = spans.peekLast();

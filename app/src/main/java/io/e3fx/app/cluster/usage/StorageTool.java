@@ -28,7 +28,6 @@ import javafx.scene.layout.StackPane;
 public final class StorageTool implements Tool {
     private static final String ID = "storage";
 
-    /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
 
     private final Page page;
@@ -43,7 +42,7 @@ public final class StorageTool implements Tool {
         this.page = page;
     }
 
-    /** The content is built when it is first shown. */
+    /** Adds the Storage page, whose content is built when it is first shown. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         StackPane holder = new StackPane();
@@ -75,7 +74,7 @@ public final class StorageTool implements Tool {
         }
         StorageTexts texts =
                 new StorageTexts(page.context().texts(), page.context().failureMessages());
-        StorageView view = new StorageView(model, lastAnswered(), isSnapshot, texts, name -> {
+        StorageView view = new StorageView(model, lastResponsivePoll(), isSnapshot, texts, name -> {
             Key key = Key.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
@@ -91,15 +90,15 @@ public final class StorageTool implements Tool {
         return view;
     }
 
-    /** The latest poll that any member answered, so that an outage does not bring back the figures of the scan. */
-    private ObservableValue<ObservedCluster> lastAnswered() {
-        var answered = new SimpleObjectProperty<>(members.getValue());
+    /** Tracks the last poll that got a response, so that an outage does not revert the page to the scan's old sizes. */
+    private ObservableValue<ObservedCluster> lastResponsivePoll() {
+        var responsive = new SimpleObjectProperty<>(members.getValue());
         page.scope().watch(members, cluster -> {
             if (cluster.etcdIndex().isPresent()) {
-                answered.set(cluster);
+                responsive.set(cluster);
             }
         });
-        return answered;
+        return responsive;
     }
 
     private Node unsupported(CommandTable commands) {

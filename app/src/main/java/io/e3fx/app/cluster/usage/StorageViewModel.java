@@ -37,7 +37,7 @@ final class StorageViewModel {
     private Instant measuredAt = Instant.EPOCH;
     private Subscription running = Subscription.EMPTY;
 
-    /** Distinguishes late progress reports of a cancelled scan from those of the next one. */
+    /** Counts the scans, so that late progress reports from a cancelled scan can be ignored. */
     private int generation;
 
     StorageViewModel(Source source, Background background) {

@@ -94,7 +94,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
                 show.accept(opened.join());
             });
         });
-        // The work may finish while it is being cancelled.
+        // On cancellation, close the session in case the file has already been opened.
         opening = work.and(() -> {
             var _ = opened.thenAccept(SnapshotSession::close);
         });

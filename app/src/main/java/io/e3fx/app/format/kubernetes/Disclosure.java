@@ -8,6 +8,6 @@ package io.e3fx.app.format.kubernetes;
  */
 public record Disclosure(boolean managedFields, boolean secrets) {
 
-    /** The default. */
+    /** Hides both the managed fields and the data of Secrets. This is the default. */
     public static final Disclosure NONE = new Disclosure(false, false);
 }

@@ -18,7 +18,7 @@ public record EncryptedValue(String provider, String version, String keyName) {
     private static final Pattern HEADER = Pattern.compile("k8s:enc:(\\w++):(v\\d++):([^:\\p{Cntrl}]++):");
     private static final int MAX_HEADER_BYTES = 512;
 
-    /** Empty if the value has no such header. */
+    /** Parses the value's encryption header; empty if it has none. */
     public static Optional<EncryptedValue> of(Bytes value) {
         if (!value.startsWith(MAGIC)) {
             return Optional.empty();

@@ -24,7 +24,7 @@ final class JsonTree {
 
     private JsonTree() {}
 
-    /** Empty if the bytes are not exactly one JSON value within the limits. */
+    /** Parses the bytes; empty unless they are exactly one JSON value within the limits. */
     static Optional<Object> read(byte[] json) {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() == null) {

@@ -79,7 +79,10 @@ final class ObjectDecoder {
         return value.equals(YamlWriter.NULL) || type.omits(field, value);
     }
 
-    /** Unknown fields stay under the embedded struct's name, since the parent may use the same numbers. */
+    /**
+     * Moves an embedded struct's fields into its parent. Unknown fields stay under the struct's name, because they are
+     * keyed by field number and the parent may use the same numbers.
+     */
     private static void inline(FieldDescriptorProto field, Map<?, ?> embedded, Map<Object, Object> parent) {
         Map<Object, Object> unknown = new LinkedHashMap<>();
         embedded.forEach((key, value) -> (key instanceof Integer ? unknown : parent).put(key, value));
@@ -103,7 +106,7 @@ final class ObjectDecoder {
         return map;
     }
 
-    /** Empty if the field does not match its descriptor. */
+    /** Decodes one field; empty if the field does not match its descriptor. */
     private Optional<Object> value(FieldDescriptorProto known, Wire.Field field, int depth) {
         Optional<Long> varint =
                 field.wireType() == WireFormat.WIRETYPE_VARINT ? Optional.of(field.scalar()) : Optional.empty();

@@ -19,7 +19,8 @@ public final class Protobuf {
 
     /** Whether the value is plausibly a protobuf message rather than text or other binary data. */
     public static boolean isMessage(Bytes value) {
-        // The tag of fields 1 to 3 is a control character, so ordinary text is ruled out here without being copied.
+        // Rule out ordinary text without copying it. A message normally starts with the tag of field 1, 2 or 3, which
+        // is a control character.
         if (value.isEmpty()
                 || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
             return false;

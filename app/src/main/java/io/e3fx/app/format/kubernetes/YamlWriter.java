@@ -107,7 +107,7 @@ final class YamlWriter {
         }
     }
 
-    /** The emitter falls back to quotes where the text does not allow this style. */
+    /** Returns the preferred YAML style for the text. The emitter uses quotes if that style cannot represent it. */
     private static ScalarStyle style(String text) {
         if (NOT_A_STRING.matcher(text).matches() || text.chars().anyMatch(YamlWriter::needsEscape)) {
             return ScalarStyle.DOUBLE_QUOTED;
@@ -123,7 +123,7 @@ final class YamlWriter {
         emitter.emit(new ScalarEvent(Optional.empty(), Optional.empty(), new ImplicitTuple(true, true), text, style));
     }
 
-    /** The natural order of go-yaml: punctuation, then numbers by value, then letters. */
+    /** Compares keys in go-yaml's natural order: punctuation, then numbers by value, then letters. */
     private static int compareKeys(String a, String b) {
         int i = 0;
         while (i < a.length() && i < b.length()) {

@@ -5,7 +5,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import javafx.scene.control.Label;
 
-/** A row's changes since the displayed revision: a word for a key, signed counts for a directory. */
+/** Shows how a row has changed since the displayed revision: as a word for a key, or as counts for a directory. */
 public final class ChangeMark extends Label {
 
     private final Texts texts;

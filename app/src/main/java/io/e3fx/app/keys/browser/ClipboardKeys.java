@@ -24,8 +24,8 @@ record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
     }
 
     /**
-     * The target directory for a drop on this line. Absent if it is inside one of the dragged keys, or if a move would
-     * change nothing.
+     * Returns the directory that a drop on this line targets; empty if that directory is inside a dragged one, or if a
+     * move would change nothing.
      */
     Optional<Key> target(TreeLine line) {
         Key directory = directoryOf(line);

@@ -111,7 +111,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     public void show(Key directory) {
-        // Also for the same directory, which may have been deleted and restored.
+        // Do this even if the directory is already shown, because it may have been deleted and restored.
         model.loader().ensureLoaded(directory);
         if (shown.equals(Optional.of(directory))) {
             return;
@@ -149,7 +149,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** A directory shows its count in place of a value. */
+    /** Fills in the row's preview. For a directory, the preview is its key count. */
     private TreeEntry complete(TreeEntry row) {
         return model.counts()
                 .of(row)
@@ -157,7 +157,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 .orElseGet(() -> model.previews().complete(row));
     }
 
-    /** The visible rows, and the directory itself for the footer's count. */
+    /** Returns the visible rows, plus the directory itself because the footer shows its key count. */
     private Stream<TreeEntry> visible() {
         List<ChildRow> rows = table.showingCells();
         return Stream.concat(

@@ -14,10 +14,10 @@ final class DragExitDetector {
     /** How often {@link #poll} is called. */
     static final Duration INTERVAL = Duration.ofMillis(40);
 
-    /** If a drag is released while the pointer moves, its end event gets one full interval to arrive. */
+    /** Polls to wait after an exit event if the pointer moved. Gives a drag-done event one interval to arrive. */
     private static final int POLLS_AFTER_MOVE = 2;
 
-    /** Longer than the system's animation of a cancelled drag. */
+    /** Polls to wait after an exit event if the pointer did not move. Outlasts the cancelled-drag animation. */
     private static final int POLLS_AFTER_REST = 20;
 
     private static final int INSIDE = Integer.MAX_VALUE;

@@ -141,7 +141,7 @@ final class KeyCell extends HBox {
         return entry;
     }
 
-    /** In a deep row, a key's mark is cut off before its name disappears. Counts are never cut off for a name. */
+    /** If space is short, truncates a key's change mark to keep its name visible, but never a directory's counts. */
     @Override
     protected void layoutChildren() {
         boolean isMarkedKey =
@@ -256,7 +256,7 @@ final class KeyCell extends HBox {
         };
     }
 
-    /** Describes a placeholder outside its own row, where a click does not retry. */
+    /** Returns a placeholder's text for use outside its row, without the hint that a click retries. */
     static String status(TreeRow row, Texts texts) {
         boolean isStopped = row instanceof TreeRow.Unreadable
                 || row.equals(new TreeRow.Nothing(row.path(), TreeRow.Reason.CANCELLED));

@@ -35,7 +35,6 @@ public final class LinesPane extends LineFlow<KeyCell> {
         return lines;
     }
 
-    /** Sets the context menu. */
     void setMenu(ContextMenu menu) {
         this.menu = Optional.of(menu);
     }

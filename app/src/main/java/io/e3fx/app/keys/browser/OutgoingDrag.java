@@ -49,7 +49,7 @@ final class OutgoingDrag {
             ticking.stop();
             scene.removeEventFilter(DragEvent.ANY, filter);
             if (!isDroppedInside && event.getTransferMode() != null) {
-                drops.writeFiles(); // The drop came before the next poll.
+                drops.writeFiles(); // The files were dropped outside before a poll noticed the exit.
             }
             // Windows may report no transfer mode even though Explorer took the files.
             drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && departure.restsInside()));

@@ -23,7 +23,6 @@ public final class TreeClipboard {
         this.drops = drops;
     }
 
-    /** Whether there is nothing to paste. */
     public boolean isEmpty() {
         return held.isEmpty();
     }

@@ -153,7 +153,7 @@ final class TreeDrag {
         }
     }
 
-    /** Returns the selected keys plus the key under the pointer, which a Control-click has just deselected. */
+    /** Returns the keys to drag: the selection plus the pressed key, which a Control-click may have deselected. */
     private List<Key> wanted() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())
@@ -222,8 +222,8 @@ final class TreeDrag {
     }
 
     /**
-     * Decides by the modifier held when the drag starts. GTK proposes a copy even without a modifier, so its transfer
-     * mode cannot distinguish a move from a copy.
+     * Whether the copy modifier was held when the drag started. GTK proposes a copy even without a modifier, so its
+     * transfer mode cannot distinguish a move from a copy.
      */
     private static boolean isCopy(MouseEvent drag) {
         return drag.isControlDown() || drag.isAltDown();

@@ -33,7 +33,7 @@ public interface TreeDrops {
     /**
      * Ends the drag of the prepared files.
      *
-     * @param areUnused whether no other program can have received them
+     * @param areUnused true if it is certain that no other program received the files
      */
     void releaseFiles(boolean areUnused);
 }

@@ -119,7 +119,7 @@ public final class DraftFiles {
         }
     }
 
-    /** Used instead of {@code equals} because the file does not store the remaining TTL. */
+    /** Compares two drafts, ignoring the remaining TTL because the file does not store it. */
     private static boolean isSame(Draft one, Draft other) {
         return one.text().equals(other.text())
                 && one.base().modRevision() == other.base().modRevision()
@@ -128,7 +128,7 @@ public final class DraftFiles {
                         .equals(other.merge().map(UnfinishedMerge::progress));
     }
 
-    /** Hashes the key, which may be too long for a file name or contain illegal characters. */
+    /** Returns the draft's file. Its name is a hash, because a key may be too long or have illegal characters. */
     private Path file(Key key) {
         String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));

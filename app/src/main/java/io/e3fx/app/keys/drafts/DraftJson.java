@@ -35,7 +35,7 @@ final class DraftJson {
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
-    /** Reads either format. A corrupt draft may also cause an IllegalArgumentException or a DateTimeException. */
+    /** Parses format 1 or 2. A corrupt draft may also cause an IllegalArgumentException or a DateTimeException. */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         if (!isFormat1(json) && json.number("version") != VERSION) {

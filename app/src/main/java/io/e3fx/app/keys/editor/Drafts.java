@@ -58,14 +58,13 @@ public final class Drafts {
         record LimitExceeded(List<Key> keys) implements StorageError {}
     }
 
-    /** The folder of all drafts. */
     public Path home() {
         return home;
     }
 
     /**
      * Restores the cluster's stored drafts into the editor, and persists the editor's drafts until the subscription is
-     * cancelled. They then pass to the next editor.
+     * cancelled. The drafts then pass to the next editor.
      */
     public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
         return stores.computeIfAbsent(clusterId, id -> {
@@ -75,7 +74,7 @@ public final class Drafts {
                 .join(editor, listener);
     }
 
-    /** Prevents path traversal through the cluster ID, which the server supplies. */
+    /** Returns a safe folder name. The server supplies the cluster ID, so it could attempt path traversal. */
     private static String folderName(String clusterId) {
         return clusterId.matches("[A-Za-z0-9-]{1,64}")
                 ? clusterId

@@ -74,7 +74,7 @@ public sealed interface EditState {
         }
 
         /** Whether a concurrent change has set the key to the draft's value. */
-        public boolean isAlreadyThere() {
+        public boolean isAlreadyStored() {
             return theirs instanceof Theirs.Changed(KeyNode node)
                     && node.value().orElse(Bytes.EMPTY).equals(draft);
         }
@@ -148,7 +148,6 @@ public sealed interface EditState {
 
     /** An event that drives the state machine. */
     sealed interface Input {
-        /** The selection changed. */
         record Selected(Optional<Key> key) implements Input {}
 
         /** The key was read. */
@@ -166,7 +165,6 @@ public sealed interface EditState {
         /** The key could not be read. */
         record NotRead(Key key, EtcdException failure) implements Input {}
 
-        /** Editing begins. */
         record Begin() implements Input {}
 
         /** Editing was requested but is blocked. */
@@ -175,7 +173,6 @@ public sealed interface EditState {
         /** The user edited the draft. */
         record Typed(Bytes draft) implements Input {}
 
-        /** The user requested a save. */
         record Save() implements Input {}
 
         /** The user confirmed a save despite a warning. */

@@ -89,7 +89,9 @@ final class EditTransitions {
         return node instanceof KeyEntry && node.value().orElse(Bytes.EMPTY).equals(draft);
     }
 
-    /** A draft that the user keeps although a directory has replaced its key is based on that revision, without a value. */
+    /**
+     * Converts a node to a draft's base. If a directory has replaced the key, the base has its revision and no value.
+     */
     private static KeyEntry asBase(KeyNode node) {
         return node instanceof KeyEntry entry
                 ? entry
@@ -183,7 +185,7 @@ final class EditTransitions {
     private static EditState save(EditState state) {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
-                && editing.isAlreadyThere()) {
+                && editing.isAlreadyStored()) {
             return new Viewing(now, ViewNote.UP_TO_DATE);
         }
         return state instanceof Editing editing && editing.canSave()
@@ -230,8 +232,8 @@ final class EditTransitions {
     }
 
     /**
-     * Handles a save conflict by comparing the draft with the entry that the server returned. Reads the key instead if
-     * that would reveal more: a lease's TTL, or a later change.
+     * Handles a save conflict by comparing the draft with the entry that the server returned. If that entry is
+     * incomplete (it lacks a lease's TTL, for example) or may be stale, the key is read again first.
      */
     private static EditState conflict(Saving saving, Optional<KeyNode> current) {
         Comparing comparing = new Comparing(saving.base(), saving.draft());
@@ -316,7 +318,7 @@ final class EditTransitions {
                 : state;
     }
 
-    /** A change that arrived after the merge began remains a concurrent change. */
+    /** Applies a finished merge. If the key changed again during the merge, that change is still a conflict. */
     private static EditState merged(EditState state, Input.Merged merged) {
         if (!(state instanceof Editing editing)) {
             return state;

@@ -27,7 +27,7 @@ final class EditorBanner {
     /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
     private static final int MAX_EXCERPT_CHARS = 30;
 
-    /** The number of characters scanned for the excerpt. More would matter only if they were mostly whitespace. */
+    /** The most characters scanned for the excerpt. This is enough unless the value is mostly whitespace. */
     private static final int MAX_SCANNED_CHARS = 300;
 
     private final EditorViewModel model;
@@ -124,7 +124,7 @@ final class EditorBanner {
         switch (editing.theirs()) {
             case Theirs.Removed removed -> showRemoved(editing.base(), removed);
             case Theirs.Changed changed
-            when editing.isAlreadyThere() ->
+            when editing.isAlreadyStored() ->
                 banner.display(
                         Banner.Tone.INFO,
                         texts.get("banner.upToDate.title"),

@@ -103,7 +103,7 @@ final class EditorHeader extends HBox {
         boolean isBusy = state.typed().isPresent() && !isEditing;
         boolean isMerging = page instanceof EditorPages.Page.Merging;
         Nodes.show(edit, isViewing);
-        // Keeps its place during an edit, so that the second click of a double-click on Save cannot hit it.
+        // Keep Delete in place during an edit, so that the second click of a double-click on Save cannot land on it.
         Nodes.show(delete, isViewing || isEditing || isBusy);
         Nodes.show(save, (isEditing || isBusy) && !isMerging);
         Nodes.show(revert, (isEditing || isBusy) && !isMerging);

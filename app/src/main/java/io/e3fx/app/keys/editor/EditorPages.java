@@ -85,7 +85,7 @@ final class EditorPages implements AutoCloseable {
         }
     }
 
-    /** Only text can be merged line by line. */
+    /** Whether the values can be merged line by line, which requires all of them to be text. */
     static boolean canMerge(KeyNode base, Bytes mine, KeyNode theirs) {
         return mine.isText()
                 && base.value().stream().allMatch(Bytes::isText)

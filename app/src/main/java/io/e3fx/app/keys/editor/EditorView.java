@@ -88,7 +88,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));
     }
 
-    /** Conflicts and errors, for the tab's banner slot. */
+    /** The banner for conflicts and errors, which the tab shows in the status line. */
     public Banner banner() {
         return banner.pane();
     }
@@ -110,7 +110,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return isDisplayed(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
     }
 
-    /** Makes the header's buttons follow the page's commands. */
+    /** Enables each of the header's buttons only while its condition holds. */
     public void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {
         header.enableWhen(canEdit, canSave, canDelete);
     }

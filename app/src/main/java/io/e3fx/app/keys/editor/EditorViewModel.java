@@ -49,7 +49,7 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
     private final Map<Key, EditState> retained = new HashMap<>();
 
-    /** Contains only keys that have a draft. */
+    /** The unfinished merges. Only keys that have a draft have an entry. */
     private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
 
     private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
@@ -129,7 +129,7 @@ public final class EditorViewModel {
         return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
-    /** Whether a past revision is shown. All drafts are then retained, and still follow the cluster. */
+    /** Whether a past revision is shown. Meanwhile, drafts are retained and still receive watch events. */
     boolean isPast() {
         return source.isPast();
     }
@@ -428,7 +428,7 @@ public final class EditorViewModel {
         }
     }
 
-    /** An edit of the value leaves the TTL or the lease as it is. */
+    /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
     private Ttl remaining(KeyEntry base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))

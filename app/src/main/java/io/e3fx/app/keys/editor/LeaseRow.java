@@ -87,7 +87,10 @@ final class LeaseRow extends PropertyLine {
         }
     }
 
-    /** Polls a short lease more often, so that it does not appear to expire while it is being renewed. */
+    /**
+     * Returns the poll interval. A short lease is polled more often, so that it does not appear to expire while it is
+     * being renewed.
+     */
     private Duration interval(Lease response) {
         Duration half = Duration.between(clock.instant(), response.expiration()).dividedBy(2);
         return half.compareTo(INTERVAL) > 0 ? INTERVAL : half.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : half;

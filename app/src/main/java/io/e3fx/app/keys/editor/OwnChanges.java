@@ -15,6 +15,6 @@ public interface OwnChanges {
      */
     Optional<String> changeSource(Key key, long modRevision);
 
-    /** Changes whenever another change is recorded. */
+    /** An observable that fires whenever this app records another change. */
     ObservableValue<?> known();
 }

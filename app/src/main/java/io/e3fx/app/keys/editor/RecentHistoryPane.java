@@ -20,10 +20,10 @@ import javafx.util.Subscription;
 /** The newest versions of the selected key. Reads only while it is on screen. Confined to the FX thread. */
 public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
-    /** Avoids a request for each key that the user passes with the arrow keys. */
+    /** The delay before reading, so that moving through keys with the arrow keys does not send a request for each. */
     private static final Duration QUIET_AFTER_SELECTION = Duration.ofMillis(400);
 
-    /** Avoids a request for each write to a frequently updated key. */
+    /** The delay before reading after a write, so that a frequently updated key does not cause a request per write. */
     private static final Duration QUIET_AFTER_WRITE = Duration.ofSeconds(2);
 
     private static final int MAX_PREVIEW_CHARS = 200;

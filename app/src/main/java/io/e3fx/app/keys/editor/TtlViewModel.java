@@ -84,10 +84,7 @@ public final class TtlViewModel {
         }
     }
 
-    /**
-     * Whether the node is a version of the displayed key that reports no expiration but has the same lease, so that the
-     * known TTL still applies.
-     */
+    /** Whether the known TTL still applies: the node is the displayed key, with the same lease and no expiration. */
     boolean keepsTtl(KeyNode node) {
         return node.lease() != 0
                 && node.expiration().isEmpty()
@@ -95,12 +92,11 @@ public final class TtlViewModel {
                         .isPresent();
     }
 
-    /** The lease of the shown key was renewed. */
+    /** Updates the expiration after the displayed key's lease has been renewed. */
     void renewed(Instant newExpiration) {
         expiration = Optional.of(newExpiration);
     }
 
-    /** Sets the TTL. */
     public void set(Duration time, Notice notice) {
         shown.ifPresent(node -> change(node, time, notice));
     }
@@ -115,7 +111,6 @@ public final class TtlViewModel {
         expiration.ifPresent(end -> set(TtlRequests.extended(end, more, clock.instant()), notice));
     }
 
-    /** Removes the TTL. */
     public void remove() {
         shown.ifPresent(node -> {
             if (TtlRequests.sendsLostBytes(node)) {

@@ -45,7 +45,7 @@ final class TypeAhead {
         }
     }
 
-    /** Shortcuts of the window take effect at once. */
+    /** Whether the keystroke is meant for the text. Others, such as window shortcuts, are not held back. */
     private static boolean isForText(KeyEvent event) {
         return event.getTarget() instanceof TextView
                 && switch (event.getCode()) {

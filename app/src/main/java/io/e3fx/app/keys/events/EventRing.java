@@ -59,8 +59,8 @@ final class EventRing {
     /** Adds events from the cluster's history, newest first, until the buffer is full. */
     void addPast(List<Event> newestFirst) {
         for (Event event : newestFirst) {
-            boolean isOfPlace = add(new ObservedEvent(event, Optional.empty()));
-            if (isOfPlace && !events.containsKey(Id.of(event))) {
+            boolean isInScope = add(new ObservedEvent(event, Optional.empty()));
+            if (isInScope && !events.containsKey(Id.of(event))) {
                 return;
             }
         }

@@ -30,7 +30,6 @@ public final class EventsTool implements Tool {
 
     private static final String ID = "events";
 
-    /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
 
     /** Toggles notifications about other clients' changes to the selected key or directory. */

@@ -60,7 +60,7 @@ public final class EventsViewModel {
     private boolean isPastWanted = true;
 
     /**
-     * Starts at the list's capacity, which is enough to fill the list for the root, where every revision has an event.
+     * How many revisions to search. The initial value fills the list for the root, where each revision has an event.
      */
     private long maxRevisions = EventRing.MAX_EVENTS;
 

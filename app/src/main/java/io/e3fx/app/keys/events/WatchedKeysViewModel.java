@@ -115,7 +115,6 @@ final class WatchedKeysViewModel implements AutoCloseable {
         }
     }
 
-    /** Marks all events as seen. */
     void markAllSeen() {
         events = newRing();
         unseen.set(List.of());

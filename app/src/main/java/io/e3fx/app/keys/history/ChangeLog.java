@@ -62,7 +62,7 @@ final class ChangeLog {
         this.updated = updated;
     }
 
-    /** Oldest first for each key. The list grows with the watch; a read replaces it. */
+    /** Returns the changes, oldest first for each key. Watch events append to this list; a history read replaces it. */
     List<KeyChange> changes() {
         return changes;
     }
@@ -87,7 +87,7 @@ final class ChangeLog {
         return coverage.map(Coverage::hasOlder).orElse(true);
     }
 
-    /** Reads further back if that is cheap. */
+    /** Reads older history, unless an earlier read has shown that this would be expensive. */
     void extendIfCheap(long oldest, long newest) {
         if (!isReading && isCheap && failure.isEmpty() && hasOlder() && revisions < MAX_CHEAP_REVISIONS) {
             long wanted = revisions + STEP_REVISIONS;
@@ -97,8 +97,8 @@ final class ChangeLog {
     }
 
     /**
-     * Shortens a read that would reach into a bulk load or a mass delete, possibly to 0 revisions. Counting keys reveals
-     * either without scanning the history. Blocks.
+     * Returns how many revisions (possibly 0) can be read without reaching a bulk load or a mass delete. Detects those
+     * by comparing key counts, which needs no scan of the history. Blocks.
      *
      * @param known how many revisions have already been read
      */
@@ -109,7 +109,7 @@ final class ChangeLog {
         // The server also sends the revision before the first wanted one.
         long limit = Math.max(oldest, newest - wanted - 1);
         long low = newest - known;
-        // Go back in growing steps, because a load and its deletion cancel each other out.
+        // Count at several revisions on the way back, because a bulk load that was later deleted leaves no net change.
         do {
             if (low <= limit) {
                 return wanted;
@@ -123,7 +123,7 @@ final class ChangeLog {
         return store.keysAt(revision).countBelow(top).count().keys();
     }
 
-    /** Reads further back whatever it costs, but not more than the needed number of revisions. */
+    /** Reads older history regardless of the cost, covering at most {@code needed} revisions. */
     void extend(long needed) {
         long wanted = Math.min(needed, 2 * Math.max(revisions, isCheap ? KeyHistory.DEFAULT_REVISIONS : 1));
         read(wanted, () -> past.log(top, wanted, MAX_CHANGES));

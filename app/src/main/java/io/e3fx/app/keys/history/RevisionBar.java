@@ -18,7 +18,7 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The controls of time travel, above the tree and the editor. */
+/** The controls for browsing past revisions, shown above the tree and the editor. */
 final class RevisionBar extends VBox {
 
     private static final int SLIDER_STEPS = 100;

@@ -39,10 +39,10 @@ final class TimeTravelViewModel {
         }
     }
 
-    /** A dragged slider or a held key reads only the revision at which it rests. */
+    /** The delay before a revision is read, so that dragging the slider or holding a key reads only the last one. */
     private static final Duration QUIET = Duration.ofMillis(250);
 
-    /** No watch event reports a compaction. */
+    /** How often to check for a compaction, which no watch event reports. */
     private static final Duration COMPACTION_POLL = Duration.ofSeconds(5);
 
     private final Page page;
@@ -60,7 +60,7 @@ final class TimeTravelViewModel {
     private long newest = 1;
     private String notice = "";
 
-    /** The direction of a step that waits for older changes, or 0. */
+    /** The direction of a {@link #step} that is waiting for older history to load; 0 if there is none. */
     private int pendingStep;
 
     TimeTravelViewModel(Page page) {
@@ -77,7 +77,7 @@ final class TimeTravelViewModel {
         cluster.onWatchUpdates(this::accept);
     }
 
-    /** A revision, or a negative distance from the newest one. It may have the digit grouping that the app displays. */
+    /** Parses a revision, or a negative offset from the newest revision. Accepts digit grouping, as in 1,204. */
     static OptionalLong parse(String typed) {
         String digits = typed.strip().replaceAll("[,.'\u2019\\h](?=\\d{3}(?!\\d))", "");
         return digits.matches("-?[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
@@ -103,7 +103,7 @@ final class TimeTravelViewModel {
         publish("");
     }
 
-    /** Moves to before the selection's previous change (-1), or to its next change (1). */
+    /** Moves to the selected path's next change (direction 1), or to just before its previous change (-1). */
     void step(int direction) {
         Key path = cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
         LongStream changes =
@@ -129,7 +129,7 @@ final class TimeTravelViewModel {
     }
 
     void searchFurther() {
-        // One percent more, because the cluster keeps writing.
+        // Read one percent more than needed, because the cluster keeps adding revisions.
         log.extend(pendingStep == 0 ? Math.ceilDiv((newest - revision + 1) * 101, 100) : Long.MAX_VALUE);
         publish("");
     }
@@ -249,7 +249,10 @@ final class TimeTravelViewModel {
         showMarks(marks);
     }
 
-    /** The watch also reports directories, and repeats a key when the directory of the same name is gone. */
+    /**
+     * Whether the event is a real write. The watch also synthesizes events for directories, and for a key whose
+     * directory of the same name was removed.
+     */
     private static boolean isWrite(Event event) {
         return event.node() instanceof KeyEntry
                 && event.revision() == event.node().modRevision();

@@ -70,17 +70,17 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(Planner planner, String directoryHere, Scope scope) {
+    public Optional<Callable<Differences>> reading(Planner planner, String targetDirectory, Scope scope) {
         ShownCluster there = cluster.getValue();
         Transfer.Route route = new Transfer.Route(
-                access(there).path(directory.getText()), access(here).path(directoryHere));
+                access(there).path(directory.getText()), access(here).path(targetDirectory));
         return Optional.of(() -> planner.compareDirectory(
                 there.access(), OperationCommands.copyKind(there.session(), here.session()), route, scope));
     }
 
     @Override
-    public String subject(String directoryHere) {
-        return host.title(cluster.getValue()) + " " + directory.getText().strip() + " \u2192 " + directoryHere;
+    public String subject(String targetDirectory) {
+        return host.title(cluster.getValue()) + " " + directory.getText().strip() + " \u2192 " + targetDirectory;
     }
 
     @Override

@@ -123,7 +123,7 @@ final class ExportDialog extends RequestDialog {
         }
     }
 
-    /** Gives the destination the extension of the format, and keeps the rest of what was typed. */
+    /** Changes the destination's file extension to match the format, and keeps the rest of the path. */
     private void propose(FileFormat wanted) {
         Path path = place.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();

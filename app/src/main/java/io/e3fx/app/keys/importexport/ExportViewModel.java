@@ -53,7 +53,6 @@ public final class ExportViewModel implements AutoCloseable {
         record Writing(int writtenCount, int keyCount) implements State {}
     }
 
-    /** The result of a write. */
     public sealed interface Written {
         /** The file or folder is complete. */
         record Done(Path place) implements Written {}
@@ -215,7 +214,7 @@ public final class ExportViewModel implements AutoCloseable {
         export = Optional.empty();
     }
 
-    /** Freeing a large temporary file takes a while. */
+    /** Runs {@code close} in the background, because freeing a large temporary file is slow. */
     private void release(Runnable close) {
         background.run(
                 () -> {

@@ -47,7 +47,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<Key> paths, S
         });
     }
 
-    /** Keys at an earlier revision come without TTLs, which the plan needs to replace missing leases. */
+    /** Compares with a snapshot's earlier revision. Reads the TTLs separately, to replace leases that are gone. */
     private Differences compareSnapshotRevision(Planner planner) throws EtcdException, InterruptedException {
         Subtree.Bounds bounds = OperationCommands.limits().planned();
         List<Subtree> sources = new ArrayList<>();

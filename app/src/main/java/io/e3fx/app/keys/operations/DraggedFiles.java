@@ -66,7 +66,7 @@ final class DraggedFiles implements AutoCloseable {
     private boolean isReading;
 
     /**
-     * Performs no I/O.
+     * Creates an instance without performing any I/O.
      *
      * @param temporary the folder for temporary files
      * @param failed notified when files cannot be written
@@ -95,7 +95,7 @@ final class DraggedFiles implements AutoCloseable {
         return isReading;
     }
 
-    /** Where {@link #write} puts the files of these keys; empty unless they have been read. */
+    /** Returns the paths that {@link #write} will use for these keys; empty until the keys have been read. */
     List<Path> paths(List<Key> wanted) {
         return current.filter(drag -> drag.keys.equals(Set.copyOf(wanted)))
                 .map(drag -> drag.files.roots())

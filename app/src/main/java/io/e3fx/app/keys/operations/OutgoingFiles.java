@@ -43,7 +43,7 @@ public final class OutgoingFiles {
      * Reads keys and directories recursively. Blocks on the cluster, but does not touch the disk.
      *
      * @param folder where the files will be written
-     * @return empty if any key could not be read or has lost bytes, or if the data is too large
+     * @return empty if any key could not be read or has lost non-UTF-8 bytes, or if the data is too large
      */
     static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder) throws InterruptedException {
         OutgoingFiles outgoing = new OutgoingFiles(folder);

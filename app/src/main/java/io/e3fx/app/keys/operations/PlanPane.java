@@ -84,7 +84,7 @@ final class PlanPane extends VBox {
         var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
     }
 
-    /** The plan with the selected policy. */
+    /** Returns the plan with the selected policy for existing keys. */
     Plan plan() {
         return plan.with(onExisting());
     }

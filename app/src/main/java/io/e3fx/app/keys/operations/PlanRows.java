@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 public final class PlanRows {
     private PlanRows() {}
 
-    /** The preview of a transfer: its keys and their directories, each before its contents. */
+    /** Returns the rows of a transfer's preview. Each directory comes before its contents. */
     public static List<PlanItem<?>> of(Plan plan) {
         Map<Key, PlanItem<?>> planned = new HashMap<>();
         plan.targets().items().forEach(item -> planned.put(item.source().key(), item));
@@ -29,7 +29,7 @@ public final class PlanRows {
     }
 
     /**
-     * Deletes keys if they are unchanged since they were shown, and directories with their contents.
+     * Returns a plan that deletes directories recursively, and keys only if unchanged since they were shown.
      *
      * @param revision the previewed v3 revision; keys that were written to a directory after it are kept and reported
      */

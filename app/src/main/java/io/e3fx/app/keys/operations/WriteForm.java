@@ -61,7 +61,6 @@ public record WriteForm(
         DIRECTORY_COMPARED
     }
 
-    /** The result of validating the form. Immutable. */
     public sealed interface Parsed {
         record Ready(Write write) implements Parsed {}
 

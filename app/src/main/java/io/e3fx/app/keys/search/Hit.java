@@ -18,7 +18,7 @@ import java.util.Optional;
 public record Hit(
         Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
-    /** The orders of the result list. Hits arrive in the first one. */
+    /** The sort orders of the result list. Hits arrive in {@code KEY} order. */
     enum Order {
         KEY,
         TTL,
@@ -39,7 +39,10 @@ public record Hit(
         return new Hit(key.own(), isDirectory, excerpt, expiration, lease, modRevision);
     }
 
-    /** Distinguishes a key from the directory of its name, and stays the same when that directory appears. */
+    /**
+     * Returns an ID that distinguishes a key from a directory of the same name. A key keeps its ID when such a
+     * directory appears.
+     */
     Key id() {
         return isDirectory ? key : key.own();
     }

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The names below one directory that searches have read, and the changes since. The next search replays them and reads only
- * the rest. Valid only while every change is passed to {@link #accept}. Thread-safe.
+ * Caches the key names below one directory, so that the next search reads only the names that are not cached. The cache
+ * is valid only if every change is passed to {@link #accept}. Thread-safe.
  */
 final class NameCache {
-    /** Holds a million names of 50 bytes. Later names are read again by each search. */
+    /** Enough for a million names of 50 bytes. Names that do not fit are read again by each search. */
     static final int MAX_BYTES = 64 << 20;
 
     static final int MAX_CHANGES = 50_000;
@@ -33,7 +33,7 @@ final class NameCache {
     private final Key directory;
     private final char separator;
     private final int maxBytes;
-    /** Packed, because an object per name would triple the size. */
+    /** The cached names, packed into arrays because an object per name would triple the memory use. */
     private final List<byte[]> pages = new ArrayList<>();
     /** The latest mod revision of each changed key; 0 if it was deleted. */
     private final Map<Bytes, Long> changes = new HashMap<>();
@@ -41,7 +41,7 @@ final class NameCache {
     private Bytes last = Bytes.EMPTY;
     private long bytes;
     private Optional<Scan.Coverage> coverage = Optional.empty();
-    /** Only the latest read adds pages, since a cancelled one may still be running. */
+    /** Identifies the latest scan. Only that scan may add pages, since a cancelled scan may still be running. */
     private int generation;
 
     NameCache(KeyAccess keys, Key directory, char separator, int maxBytes) {
@@ -112,7 +112,7 @@ final class NameCache {
         }
     }
 
-    /** One scan, from a copy of the state. */
+    /** One scan, which works on a copy of the cache's state. */
     private final class Read implements TreeSink {
         private final int id = generation;
         private final List<byte[]> cached = List.copyOf(pages);

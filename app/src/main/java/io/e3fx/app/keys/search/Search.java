@@ -29,17 +29,19 @@ import java.util.function.Predicate;
 final class Search implements TreeSink {
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;
-    /** The keys of one request for a typed path. */
+    /** The number of keys in the first page that is read to complete a typed path. */
     static final int FIRST_KEYS = 500;
-    /** The most requests for the siblings of a directory that fills the first page. */
+    /** The limit on extra requests that skip past a large directory to find its siblings. */
     static final int MAX_SKIPS = 16;
-    /** Skipping ends once its ranges total this many keys, because etcd walks a whole range regardless of the limit. */
+    /**
+     * The search stops skipping directories once the requested ranges contain this many keys in total, because etcd
+     * walks a whole range even if it returns only one page.
+     */
     private static final long MAX_WALKED_KEYS = 500_000;
 
-    /** The most directories that are remembered for a key of the same name that arrives later. */
+    /** The limit on remembered directories. They are used to recognize a later key that has a directory's name. */
     private static final int MAX_DIRECTORIES = 50_000;
 
-    /** The outcome of a search. Immutable. */
     sealed interface End {
         /**
          * All keys were scanned.
@@ -48,7 +50,7 @@ final class Search implements TreeSink {
          */
         record Done(int deniedCount) implements End {}
 
-        /** Only the first page of a path was read. */
+        /** Only the first page of the keys that start with the typed path was read. */
         record FirstPage() implements End {}
 
         /** The search stopped at {@link #MAX_HITS} hits. */
@@ -67,7 +69,7 @@ final class Search implements TreeSink {
     private final AtomicLong scanned = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
     private Bytes last = Bytes.EMPTY;
-    /** Whether the hits include every way to continue the prefix to the end of its segment. */
+    /** Whether the hits include every possible completion of the prefix's last path segment. */
     private volatile boolean hasAllSegments;
     /** The directory of the previous key; absent if the store reports its directories itself. */
     private volatile Optional<Key> openDirectory = Optional.empty();
@@ -75,7 +77,7 @@ final class Search implements TreeSink {
     /**
      * Creates a search below a directory.
      *
-     * @param prefix if present, matches the keys that start with it instead of the query
+     * @param prefix if present, the search ignores the query and finds the keys with this prefix
      */
     Search(Query query, Key directory, Optional<Bytes> prefix, Runnable progressed) {
         this.query = query;
@@ -84,7 +86,7 @@ final class Search implements TreeSink {
         this.progressed = progressed;
     }
 
-    /** The hits in key order, but the completions of a path before the keys below them. */
+    /** Returns the hits in key order, except that direct completions of a typed path come before deeper keys. */
     synchronized List<Hit> hits() {
         int typed = prefix.map(Bytes::size).orElse(Integer.MAX_VALUE);
         return found.values().stream()
@@ -92,7 +94,7 @@ final class Search implements TreeSink {
                 .toList();
     }
 
-    /** The start that all keys with the prefix share, at most to the end of a segment. Absent if it is not known. */
+    /** Returns the longest common prefix of the hits, up to the end of the typed segment; empty if unknown. */
     Optional<Bytes> completion() {
         if (!hasAllSegments) {
             return Optional.empty();
@@ -103,7 +105,7 @@ final class Search implements TreeSink {
                 .filter(common -> common.startsWith(prefix.orElseThrow()));
     }
 
-    /** Does not split a character. */
+    /** Returns the longest common prefix that does not split a UTF-8 character. */
     private static Bytes commonStart(Bytes first, Bytes second) {
         int mismatch = Arrays.mismatch(first.toArray(), second.toArray());
         Bytes common = mismatch < 0 ? first : first.slice(0, mismatch);
@@ -130,7 +132,7 @@ final class Search implements TreeSink {
                         .size());
     }
 
-    /** Reads the keys with the prefix, until a page reaches the limit. Blocks; interruption cancels it. */
+    /** Finds the keys with the prefix, stopping at the page that reaches the limit. Blocks; interruptible. */
     End complete(KeyAccess keys, KeyTree known, long limit) throws EtcdException, InterruptedException {
         Bytes start = prefix.orElseThrow();
         Key parent = Key.of(start, query.separator()).parent();
@@ -152,7 +154,7 @@ final class Search implements TreeSink {
                         .size());
         hasAllSegments = end instanceof End.Done;
         if (end instanceof End.FirstPage) {
-            // One large directory may fill the page, but the tree may know its siblings.
+            // One large directory may have filled the page, so add its siblings from the loaded tree.
             matchLoaded(known, parent, child -> child.isDirectory() && found.size() < MAX_HITS);
             progressed.run();
             hasAllSegments = lastSubdirectory().isPresent() && new Siblings().readAll(keys);
@@ -160,7 +162,7 @@ final class Search implements TreeSink {
         return end;
     }
 
-    /** The directory that completes the prefix and contains the last key read. */
+    /** Returns the directory, at the level of the typed segment, that contains the last key read. */
     private Optional<Key> lastSubdirectory() {
         int end = last.indexOf(query.separator(), prefix.orElseThrow().size());
         return end <= 0 ? Optional.empty() : Optional.of(Key.of(last.slice(0, end), query.separator()));
@@ -192,7 +194,7 @@ final class Search implements TreeSink {
     @Override
     public void entry(KeyEntry entry) {
         if (openDirectory.isPresent()) {
-            // The tree shows prefixes as directories, so they are found too.
+            // Match the key's parent prefixes too, because the tree shows them as directories.
             Key parent = entry.key().parent();
             for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
                 match(new DirectoryNode(above));
@@ -244,7 +246,7 @@ final class Search implements TreeSink {
         found.put(listed.key(), listed);
     }
 
-    /** Lists a v3 key of this name as the directory's own key, as the tree does. Any thread may call it. */
+    /** Records a directory. A v3 key of the same name is then listed inside it, as in the tree. Thread-safe. */
     synchronized void noteDirectory(Key path) {
         if (openDirectory.isEmpty()) {
             return;
@@ -268,7 +270,7 @@ final class Search implements TreeSink {
     /**
      * Applies a change after the search has ended.
      *
-     * @param addsHits whether to match the key; only for a query that is cheap and needs no value
+     * @param addsHits whether the changed key may become a hit; true only for a cheap query that needs no value
      * @return false if the hits may no longer be what a new search would find
      */
     boolean apply(Event event, boolean addsHits) {
@@ -287,7 +289,7 @@ final class Search implements TreeSink {
         Key listed = event.node() instanceof KeyEntry && isDirectory(key) ? key.own() : key;
         if (event.isDelete()) {
             found.remove(listed);
-            // A v3 directory disappears with its last key, and may have no event.
+            // A v3 directory disappears with its last key, possibly without an event, so its hit may now be stale.
             return openDirectory.isEmpty()
                     || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
         }
@@ -317,7 +319,7 @@ final class Search implements TreeSink {
         private Bytes after = Bytes.EMPTY;
         private long walkedKeys;
 
-        /** Returns false if a limit was reached first. */
+        /** Reads all remaining completions. Returns false if a limit stopped the read early. */
         boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
             List<Key> paths = List.of(Key.of(prefix.orElseThrow(), query.separator()));
             for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {
@@ -350,7 +352,7 @@ final class Search implements TreeSink {
         }
     }
 
-    /** The v2 API has no ranges, so a path is completed from its directory. */
+    /** Completes a path by listing its directory, because the v2 API has no range requests. */
     private final class V2Children implements Listing {
         @Override
         public void begin() {}

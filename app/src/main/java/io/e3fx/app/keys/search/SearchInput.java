@@ -68,12 +68,14 @@ record SearchInput(
         return words.isEmpty() && choices.equals(Choices.ANY);
     }
 
-    /** Whether the text can only be the start of a key, rather than any part of it. */
+    /** Whether the text starts with the separator or a quote, and so must match from the start of a key. */
     boolean isAbsolute(char separator) {
         return words.indexOf(separator) == 0 || words.startsWith("\"");
     }
 
-    /** The prefix to look up, if the text is a path into the directory and no option needs a scan. */
+    /**
+     * Returns the key prefix to look up; empty unless the text is a path in the directory and no option needs a scan.
+     */
     Optional<Bytes> prefix(char separator) {
         boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
         if (!isPlain || (words.indexOf(separator) < 0 && !isAbsolute(separator))) {

@@ -26,11 +26,11 @@ import javafx.scene.input.KeyEvent;
 
 /** Find: the field above the tree, the results that replace the tree, and the bookmarks. Confined to the FX thread. */
 public final class SearchTool {
-    /** Focuses the field for the whole cluster. */
+    /** Focuses the Find field to search the whole cluster. */
     public static final AppCommand OPEN =
             new AppCommand("search", Icon.SEARCH, "Shortcut+Shift+F", AppCommand.Place.FIND);
 
-    /** Focuses the field for the selected directory. */
+    /** Focuses the Find field to search the selected directory. */
     public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
 
     /** Lists the keys that expire soon. */
@@ -52,7 +52,7 @@ public final class SearchTool {
     private final char separator;
     /** Whether Enter was pressed before there was a result to open. */
     private boolean isOpenPending;
-    /** Whether a result was opened before its value could take the focus. */
+    /** Whether the editor should take the focus once the opened result has loaded. */
     private boolean isFocusPending;
 
     /** Creates the controls and registers their commands. */
@@ -117,7 +117,7 @@ public final class SearchTool {
         return view;
     }
 
-    /** The control of the results that takes the focus. */
+    /** The result list, which takes the focus. */
     public ListView<Hit> list() {
         return view.list();
     }
@@ -128,7 +128,7 @@ public final class SearchTool {
         form.type(text);
     }
 
-    /** Reads the names and the results again. */
+    /** Discards the cached key names and repeats the search. */
     public void refresh() {
         model.forgetNames();
         model.repeat();
@@ -195,7 +195,7 @@ public final class SearchTool {
         press.consume();
     }
 
-    /** Opens the key that was typed, or else the first result. A path without results may be a hidden or deleted key. */
+    /** Opens the typed key or the first result. A path without results is opened too: it may be hidden or deleted. */
     private void openIfPending() {
         List<Hit> hits = list().getItems();
         if (!isOpenPending || (hits.isEmpty() && model.state() instanceof State.Running)) {
@@ -231,7 +231,7 @@ public final class SearchTool {
         isFocusPending = page.cluster().editor().stateProperty().get().shown().isEmpty();
     }
 
-    /** A partial or outdated search may list a key without knowing of the keys below it. */
+    /** Notifies the search if an opened hit turns out to be a directory, which a partial or stale search can miss. */
     private void noteShownDirectory() {
         page.cluster()
                 .editor()

@@ -37,7 +37,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 
-/** The list of results. Its selection is the page's selection, so that every command on keys acts on it. */
+/** The list of results. Selecting results sets the page's selection, so that all key commands apply to them. */
 final class SearchView extends BorderPane {
     private static final Duration TTL_EXTENSION = Duration.ofHours(1);
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
@@ -121,7 +121,7 @@ final class SearchView extends BorderPane {
         list.requestFocus();
     }
 
-    /** Ignores the selection events that the change causes. */
+    /** Runs a change to the list, ignoring the selection events that it causes. */
     private void update(Runnable change) {
         if (!isUpdating) {
             isUpdating = true;
@@ -223,7 +223,7 @@ final class SearchView extends BorderPane {
         } else if (press.getCode() == KeyCode.ENTER) {
             open.accept(selection.getSelectedItem());
         } else if (press.getCode() == KeyCode.F2) {
-            // The list would consume the menu's shortcut.
+            // Run the command here, because the list would consume F2 before the menu sees it.
             commands.run(AppCommand.EDIT);
         } else if (Shortcuts.isDelete(press)) {
             commands.run(AppCommand.DELETE);

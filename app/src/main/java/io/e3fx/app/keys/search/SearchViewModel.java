@@ -26,7 +26,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** Runs one search at a time, lists the hits as they arrive, and keeps them current. Confined to the FX thread. */
 final class SearchViewModel implements AutoCloseable {
-    /** The state of the latest search. Immutable. */
     sealed interface State {
         /** There is nothing to search for. */
         record None() implements State {}
@@ -50,12 +49,12 @@ final class SearchViewModel implements AutoCloseable {
 
     /** Why a search starts, which decides how much it may read. */
     enum Trigger {
-        /** Waits for a pause, and reads no values. */
+        /** The user is typing. The search waits for a pause and reads no values. */
         TYPING,
         REQUEST,
-        /** Reads beyond the first page of a path. */
+        /** The user asked for more than the first page of keys with the typed prefix. */
         MORE,
-        /** Matches a path anywhere in the names. */
+        /** The user asked to match the typed path anywhere in a key name, not only as a prefix. */
         ALL_NAMES
     }
 
@@ -83,7 +82,7 @@ final class SearchViewModel implements AutoCloseable {
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
             new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
-    /** The changes during a search, which reads an earlier revision. */
+    /** Events that arrived during the running search. They are applied afterwards, as it reads an earlier revision. */
     private final List<Event> pending = new ArrayList<>();
 
     private Optional<NameCache> names = Optional.empty();
@@ -114,7 +113,7 @@ final class SearchViewModel implements AutoCloseable {
         return results.get().state();
     }
 
-    /** The typed path, extended as far as all its keys are known to agree. */
+    /** Returns the typed path extended to the longest common prefix of the matching keys, if that is known. */
     Optional<String> completion() {
         return search.filter(_ -> !isOutdated).flatMap(Search::completion).map(Bytes::toString);
     }
@@ -240,7 +239,7 @@ final class SearchViewModel implements AutoCloseable {
         }
     }
 
-    /** Reads and shows the TTLs that events did not have; to be called about once a second. */
+    /** Loads and shows the TTLs that watch events do not include. Call about once a second. */
     void tick(Instant now) {
         if (isTimed) {
             leases.tick(now);

@@ -39,7 +39,6 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         /** Closes the matching tabs, and notifies the user that their drafts are retained. */
         void close(Predicate<Key> isClosed);
 
-        /** Puts a path on the clipboard. */
         void copyPath(Key path);
 
         /** Focuses the content of the active tab. */

@@ -64,7 +64,6 @@ public final class KeyTabsViewModel {
         }
     }
 
-    /** Closes the tabs of these paths. */
     public void close(Predicate<Key> isClosed) {
         set(tabs.get().close(isClosed));
     }

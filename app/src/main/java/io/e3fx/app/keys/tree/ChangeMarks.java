@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 /** The keys that were added, changed or deleted since a revision. Not thread-safe. */
 public final class ChangeMarks {
 
-    /** Numbers of keys. One that was added and deleted again is not counted. */
+    /** Counts of added, changed and deleted keys. A key that was added and then deleted is not counted. */
     public record Tally(int added, int changed, int deleted) {
         public static final Tally NONE = new Tally(0, 0, 0);
 
-        /** A sentence with the numbers that are not zero. */
+        /** Describes the non-zero counts in one sentence. */
         public String describe(Texts texts) {
             String parts = Stream.of(
                             texts.get("travel.since.added", added),
@@ -36,7 +36,7 @@ public final class ChangeMarks {
         }
     }
 
-    /** Per directory. Its own mark still counts all added keys. */
+    /** The most rows shown per directory for added keys. The directory's change count still includes all of them. */
     private static final int MAX_ADDED_ROWS = 500;
 
     private final long revision;
@@ -48,7 +48,7 @@ public final class ChangeMarks {
         this.revision = revision;
     }
 
-    /** The changes of one key must arrive oldest first. */
+    /** Records a change. The changes of each key must arrive oldest first. */
     public void accept(KeyChange change) {
         if (change.revision() <= revision) {
             return;
@@ -77,7 +77,7 @@ public final class ChangeMarks {
         return directories.getOrDefault(directory, Tally.NONE).added();
     }
 
-    /** Adds rows without values for the children that did not exist yet. */
+    /** Returns the listing plus a row, without a value, for each child created after the displayed revision. */
     Children withAdded(Key directory, Children listed) {
         Children all = listed;
         for (Key child : childrenWithAdditions.getOrDefault(directory, Set.of())) {

@@ -24,15 +24,15 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Counts the keys below the top directory and the visible ones. etcd walks its index to count, so there is one count at a
- * time, followed by a pause in proportion to its duration, and only a create or delete causes a recount. Confined to the
- * FX thread.
+ * Counts the keys below the top directory and each visible directory. Counting makes etcd walk its index, so counts run
+ * one at a time, each followed by a pause proportional to its duration. Only a create or delete causes a recount.
+ * Confined to the FX thread.
  */
 public final class DirectoryCounts {
 
     private static final int MAX_CACHED = 5_000;
 
-    /** Below this, a v3 count is mostly network latency. */
+    /** With fewer keys than this, the duration of a v3 count is mostly network latency, not server work. */
     private static final int FEW_KEYS = 1_000;
 
     private static final int FIRST_PAUSE_FACTOR = 4;
@@ -84,13 +84,13 @@ public final class DirectoryCounts {
         return total.getReadOnlyProperty();
     }
 
-    /** No request is sent while inactive, which is the initial state. */
+    /** Enables or disables count requests. They are initially disabled. */
     public void setActive(boolean isNowActive) {
         isActive = isNowActive;
         update();
     }
 
-    /** Returns the count of a directory row. If it is missing, it is read later if the row is still visible. */
+    /** Returns a directory's key count. An unknown count is requested later, provided the row is still visible. */
     public Optional<KeyCount> of(TreeEntry row) {
         if (!row.isDirectory()) {
             return Optional.empty();
@@ -118,12 +118,12 @@ public final class DirectoryCounts {
                 });
     }
 
-    /** Follows changes until the recount. v2 reports the delete of a directory without its keys. */
+    /** Adjusts a count for an event; empty after a v2 directory delete, whose event does not list the deleted keys. */
     private Optional<KeyCount> estimate(KeyCount count, Event event) {
         if (event.node() instanceof DirectoryNode) {
             return event.isDelete() && isV2() ? Optional.empty() : Optional.of(count);
         }
-        // A change can be reported twice, so a lower bound never grows.
+        // Never increase a lower bound, because the same change can be reported twice.
         int added = count.precision() == Precision.AT_LEAST ? 0 : 1;
         return Optional.of(
                 new KeyCount(Math.max(0, count.keys() + (event.isDelete() ? -1 : added)), count.precision()));
@@ -163,7 +163,10 @@ public final class DirectoryCounts {
         return listed(directory).or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
     }
 
-    /** A loaded directory without subdirectories needs no recount. In v3, only a count reveals if all of it is readable. */
+    /**
+     * Derives the count of a loaded directory without subdirectories from its listing. In v3, this needs an earlier
+     * count request, which shows whether the user may read all of the keys.
+     */
     private Optional<KeyCount> listed(Key directory) {
         State state = state(directory);
         Optional<Precision> precision = isV2()
@@ -214,7 +217,10 @@ public final class DirectoryCounts {
         pause(wait);
     }
 
-    /** The member may have done the work despite a timeout. A denied count is repeated only after a refresh. */
+    /**
+     * Pauses after a failed count, because the member may have done the work despite a timeout. A count that was denied
+     * is retried only after a refresh.
+     */
     private void failed(State state, EtcdException failure, Duration took) {
         boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);
         state.due = isDenied ? Instant.MAX : now().plus(took.multipliedBy(RECOUNT_PAUSE_FACTOR));

@@ -44,7 +44,7 @@ public final class DirectoryLoads {
     /** Beyond this size, a listing is reported only when it has doubled, because each report sorts all of it. */
     private static final int MANY_ROWS = 10_000;
 
-    /** The child that a change affects, either directly or by implying that it is a directory. */
+    /** The child that a change affects. The change is direct if it is to the child itself, not to a key below it. */
     private record Affected(Key child, boolean isDirect) {}
 
     record Progress(int children, long bytes) {}
@@ -148,7 +148,7 @@ public final class DirectoryLoads {
         return progress.values().stream().anyMatch(read -> read.children() == 0);
     }
 
-    /** Keeps the last change of each child for the reads in flight, whose listings may be older. */
+    /** Saves each child's last change for replay onto the listings in flight, which may predate the change. */
     void retain(KeyTree.Change change) {
         collectors.forEach((directory, collector) -> {
             if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {
@@ -161,7 +161,7 @@ public final class DirectoryLoads {
         });
     }
 
-    /** Available while a result of the read is reported. Oldest first. */
+    /** Returns the changes saved by {@link #retain}, oldest first. Call only from the read's callbacks. */
     Collection<KeyTree.Change> retained(Key directory) {
         return Objects.requireNonNull(collectors.get(directory)).retained.values();
     }
@@ -196,7 +196,7 @@ public final class DirectoryLoads {
     private final class Collector implements Listing {
         private final Key directory;
 
-        /** Confined to the FX thread. */
+        /** Unlike the other fields, this map is confined to the FX thread. */
         private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
 
         private int reported;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /** The expanded directories. Confined to the FX thread. */
 final class ExpandedDirectories {
 
-    /** The root is its own parent. */
+    /** The expanded directories, grouped by parent. The root is stored as its own child. */
     private final Map<Key, Set<Key>> byParent = new HashMap<>();
 
     /** Expands the directory; returns false if it was already expanded. */
@@ -49,8 +49,9 @@ final class ExpandedDirectories {
     /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
     void closeGone(Key directory, Children children, Predicate<Key> isHidden) {
         for (Key child : in(directory)) {
-            boolean isHere = children.find(child).filter(TreeEntry::isDirectory).isPresent();
-            if (!isHere && !isHidden.test(child)) {
+            boolean isPresent =
+                    children.find(child).filter(TreeEntry::isDirectory).isPresent();
+            if (!isPresent && !isHidden.test(child)) {
                 close(child);
                 closeBelow(child);
             }

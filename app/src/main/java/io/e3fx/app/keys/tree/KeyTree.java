@@ -59,7 +59,8 @@ public final class KeyTree {
         }
 
         /**
-         * One transaction can create a key and then a key below it, which turns the first key's row into a directory.
+         * Whether this change replaces the row. At the same revision, a directory replaces a key, because one
+         * transaction can create both a key and a key below it.
          */
         boolean supersedes(TreeEntry row) {
             boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
@@ -83,7 +84,7 @@ public final class KeyTree {
         return empty(true);
     }
 
-    /** Returns an empty tree for a keyspace that may or may not hide names that begin with an underscore. */
+    /** Returns an empty tree. {@code hasHiddenKeys} is whether listings omit names that begin with an underscore. */
     static KeyTree empty(boolean hasHiddenKeys) {
         return new KeyTree(TreePMap.empty(), TreePVector.empty(), hasHiddenKeys);
     }
@@ -113,7 +114,7 @@ public final class KeyTree {
         return listed(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
-    /** Returns the given keys that are in the tree, or may be in the rest of a partial listing, sorted by path. */
+    /** Returns those keys that are in the tree or in a directory that is only partly loaded, sorted by path. */
     List<Key> present(Collection<Key> keys) {
         return keys.stream()
                 .filter(key -> key.isRoot()
@@ -151,7 +152,7 @@ public final class KeyTree {
         return loaded(key, new Directory(etcdIndex, listing, true), List.of());
     }
 
-    /** Also replays the changes that were evicted while the listing was read. */
+    /** Adds a listing and replays newer events onto it, including those evicted from the replay buffer meanwhile. */
     KeyTree loaded(Key key, Directory listing, Collection<Change> evicted) {
         Draft draft = new Draft(directories);
         Children children = listing.children();
@@ -275,9 +276,9 @@ public final class KeyTree {
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
             boolean isNewer = present.map(change::supersedes).orElse(true);
-            boolean isThereAlready = isDeeper && present.isPresent();
-            boolean isGoneAlready = change.isRemoval() && (isDeeper || present.isEmpty());
-            if (isThereAlready || isGoneAlready || !isNewer) {
+            boolean isAlreadyPresent = isDeeper && present.isPresent();
+            boolean isAlreadyRemoved = change.isRemoval() && (isDeeper || present.isEmpty());
+            if (isAlreadyPresent || isAlreadyRemoved || !isNewer) {
                 return false;
             }
             Children next;

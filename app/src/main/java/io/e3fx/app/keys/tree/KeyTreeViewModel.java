@@ -48,7 +48,7 @@ public final class KeyTreeViewModel {
 
     private final List<Listener> listeners = new ArrayList<>();
 
-    /** In the past, a directory stays expanded across revisions in which it does not exist. */
+    /** Whether a past revision is shown. If so, a directory stays expanded even at revisions where it is missing. */
     private boolean isPast;
 
     private ChangeMarks marks = new ChangeMarks(0);
@@ -226,7 +226,7 @@ public final class KeyTreeViewModel {
         reloadAll();
     }
 
-    /** Switches to or from a past revision. Forgets all rows, so that those of two revisions are never mixed. */
+    /** Switches to or from a past revision. Discards all rows, so that two revisions are never shown together. */
     public void startOver(KeyAccess keys, boolean isPastRevision) {
         isPast = isPastRevision;
         Set<Key> forgotten = tree.get().loadedDirectories();
@@ -237,7 +237,7 @@ public final class KeyTreeViewModel {
         changed(forgotten, Set.of());
     }
 
-    /** The changes since the displayed revision; none unless that is in the past. */
+    /** The changes since the displayed revision; empty unless a past revision is displayed. */
     public ChangeMarks marks() {
         return marks;
     }

@@ -25,7 +25,7 @@ public final class LeaseExpirations {
     private static final int MAX_CACHED = 5_000;
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** The expiration is absent if the user may not read the lease, or the request failed. */
+    /** A cached lease. Its expiration is absent if the user may not read the lease or the request failed. */
     private record Known(Optional<Instant> expiration, Instant nextRead) {
         Known(Optional<Instant> expiration) {
             this(expiration, expiration.orElse(Instant.MAX));
@@ -106,7 +106,7 @@ public final class LeaseExpirations {
         }
     }
 
-    /** To be called about once a second. */
+    /** Updates the current time and refills the request budget. Call about once a second. */
     public void tick(Instant time) {
         now = time;
         tokens = Math.min(MAX_BURST, tokens + READS_PER_TICK);

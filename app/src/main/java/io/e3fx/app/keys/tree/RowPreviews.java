@@ -116,7 +116,7 @@ public final class RowPreviews {
         return entry.lease() != 0 ? entry.lease() : preview(entry).orElse(entry).lease();
     }
 
-    /** To be called about once a second. */
+    /** Loads the previews and TTLs that are due. Call about once a second. */
     void tick(Instant now) {
         ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
         leases.tick(now);
@@ -210,7 +210,7 @@ public final class RowPreviews {
         responded();
     }
 
-    /** Runs in the background. */
+    /** Reads the values of the given keys. Runs on a background thread. */
     private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes =
                 access.get().readAll(wanted.stream().map(Version::key).toList());

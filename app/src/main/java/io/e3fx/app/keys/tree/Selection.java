@@ -14,13 +14,14 @@ import java.util.Set;
  * @param anchor the start of the range that Shift extends
  * @param keys the selected keys and directories
  * @param omittedCount the number of keys that were not selected because of the limit
- * @param isPartial whether it was meant to reach the end of a directory that was not fully loaded
+ * @param isPartial whether keys are missing from the selection because their directory was not fully loaded
  */
 public record Selection(
         Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount, boolean isPartial) {
 
     /**
-     * Matches the key limit of a plan, and keeps selecting fast. To act on more keys, the user selects their directory.
+     * The most keys that can be selected. It equals a plan's key limit and keeps selecting fast. To act on more keys,
+     * the user selects their directory.
      */
     static final int MAX_KEYS = 10_000;
 

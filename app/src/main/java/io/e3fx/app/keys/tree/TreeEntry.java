@@ -30,7 +30,6 @@ public record TreeEntry(
         long modRevision,
         long createRevision) {
 
-    /** The maximum length of a value preview. */
     static final int MAX_PREVIEW_CHARS = 100;
 
     public static TreeEntry of(KeyNode node) {
@@ -80,7 +79,6 @@ public record TreeEntry(
         return createRevision > 0;
     }
 
-    /** The display name. */
     public String name() {
         return key.label();
     }

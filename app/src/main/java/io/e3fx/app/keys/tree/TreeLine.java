@@ -9,7 +9,6 @@ import io.e3fx.client.Key;
  */
 public record TreeLine(TreeRow row, int depth, State state) {
 
-    /** The line's expansion state. */
     public enum State {
         LEAF,
         CLOSED,

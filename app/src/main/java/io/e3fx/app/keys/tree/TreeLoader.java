@@ -187,7 +187,7 @@ public final class TreeLoader {
                 progress.map(DirectoryLoads.Progress::bytes).orElse(0L));
     }
 
-    /** A directory that is reloaded keeps its rows until the new listing is complete, or longer. */
+    /** Shows a partial listing, unless the directory already has a complete listing or at least as many rows. */
     private void progressed(Key directory, Children firstRows) {
         int shown =
                 tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);

@@ -53,7 +53,10 @@ public final class TreeSelection {
                 .toList();
     }
 
-    /** Whether this is a selected search result that was read as a key. A bookmark has not been read. */
+    /**
+     * Whether the path is a selected search result that was read and found to be a key. Always false for a bookmark,
+     * because bookmarks are listed without being read.
+     */
     public boolean isFoundKey(Key path) {
         return found(path)
                 .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)

@@ -120,7 +120,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         parts.focus();
     }
 
-    /** A closed pane will open at what its button announces. */
+    /** Shows the task and draft counts on the pane's button. If the pane is closed, preselects the matching list. */
     private void showPending(StringProperty title, int drafts) {
         int running = tasks.runningCountProperty().get();
         title.set(page.text("changes.pending", running, drafts));
@@ -155,7 +155,10 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         undo.undoOrRedoNext(direction);
     }
 
-    /** A system menu bar intercepts the shortcut, so it must be forwarded to a focused text control. */
+    /**
+     * Undoes or redoes typing if an editable text control has the focus, and otherwise a key change. Text controls need
+     * this forwarding because a system menu bar intercepts their shortcut.
+     */
     private void undoOrRedoInFocus(Direction direction, ToolPanes panes) {
         boolean isUndo = direction == Direction.UNDO;
         Node focused = page.host().window().getScene().getFocusOwner();

@@ -32,7 +32,6 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private static final KeyCombination REDO = KeyCombination.valueOf("Shortcut+Y");
     private static final KeyCombination REDO_ALTERNATIVE = KeyCombination.valueOf("Shortcut+Shift+Z");
 
-    /** Callbacks to the enclosing window. */
     public interface Actions extends EntryPane.Actions {
         /** Undoes or redoes the journal entry with the given number. */
         void undoOrRedo(long number, Direction direction);
@@ -97,7 +96,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         details.close();
     }
 
-    /** The selection follows the newest entry unless the user has selected an older one. */
+    /** Shows the journal and selects its newest entry, unless the user has selected an older one. */
     private void show(Journal journal) {
         Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
                 ? table.selected().map(JournalEntry::number)

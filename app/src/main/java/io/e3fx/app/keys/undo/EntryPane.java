@@ -34,12 +34,10 @@ import javafx.scene.layout.VBox;
 /** Lists the changes of a journal entry, and shows the values before and after the selected change. */
 public final class EntryPane extends VBox implements AutoCloseable {
 
-    /** Callbacks to the enclosing window. */
     public interface Actions {
         /** Reveals the key in the main window. */
         void open(Key path);
 
-        /** Puts a value on the clipboard. */
         void copyValue(Bytes value);
 
         /** Copies a request to the clipboard as a command line for the given program. */
@@ -90,7 +88,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
-        // An entry can have a very large number of items: neither copy them, nor let the list search for its selection.
+        // Avoid copying the items or making the list search them for its selection, because an entry can have very
+        // many.
         items.getSelectionModel().clearSelection();
         items.setItems(FXCollections.observableList(
                 entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));

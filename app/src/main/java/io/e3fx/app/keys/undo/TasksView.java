@@ -79,7 +79,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** The selection follows the newest task unless the user has selected an older one. */
+    /** Selects the newest task, unless the user has selected an older one. */
     private void changed() {
         Nodes.show(empty, model.tasks().isEmpty());
         clear.setDisable(model.tasks().stream().allMatch(Task::isRunning));

@@ -34,7 +34,7 @@ public final class TasksViewModel implements AutoCloseable {
         this.background = background;
     }
 
-    /** Newest first. */
+    /** The running and finished tasks, newest first. */
     public ObservableList<Task> tasks() {
         return readOnlyTasks;
     }

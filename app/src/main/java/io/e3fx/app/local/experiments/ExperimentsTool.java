@@ -32,10 +32,8 @@ public final class ExperimentsTool implements Tool {
 
     private static final String ID = "experiments";
 
-    /** Shows the section. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.KILL, AppCommand.Place.CLUSTER);
 
-    /** Cancels the running experiment. */
     public static final AppCommand CANCEL = new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER);
 
     private final Page page;

@@ -126,7 +126,7 @@ final class ExperimentsView extends BorderPane {
         List<ExperimentEvent> latest = report.map(Report::events).orElse(List.of());
         report.flatMap(Report::outcome).ifPresentOrElse(result -> texts.show(result, outcome), outcome::hide);
         events.getItems().setAll(latest);
-        // The list must know its new rows and height before it can scroll to the last one.
+        // Update the layout first, because the list cannot scroll to its last row until it knows its new size.
         applyCss();
         layout();
         events.scrollTo(latest.size() - 1);

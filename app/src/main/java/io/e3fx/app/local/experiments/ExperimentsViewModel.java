@@ -96,7 +96,7 @@ public final class ExperimentsViewModel {
         });
     }
 
-    /** Cancels the running experiment, if any, which then removes its faults. */
+    /** Cancels the running experiment, if any. The experiment then removes the faults that it injected. */
     public void cancel() {
         run.ifPresent(running -> {
             running.cancel();

@@ -18,7 +18,6 @@ public final class LogsTool implements Tool {
 
     private static final String ID = "logs";
 
-    /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
     private final Page page;
@@ -33,7 +32,7 @@ public final class LogsTool implements Tool {
         this.members = members;
     }
 
-    /** Only a local cluster has logs. */
+    /** Adds the Logs section if the cluster is local. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         if (members.actions() instanceof LocalViewModel local) {

@@ -19,8 +19,8 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        // The connection check reads no keys, so it leaves it to the session to detect another cluster with the same
-        // IDs.
+        // Skip the check for another cluster with the same IDs. No keys are read here, and the session runs that check
+        // later.
         this.locator = new MemberLocator(
                 access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }

@@ -40,7 +40,7 @@ public final class ApiSearch {
         return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
     }
 
-    /** A listing of v3 keys walks etcd's index, so it is skipped where it cannot change the result. */
+    /** Probes one API. Lists keys only if {@code looksForKeys} is set, because a v3 listing walks etcd's index. */
     private static Use use(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             if (looksForKeys) {
@@ -50,8 +50,8 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
-                // If v2 is in use, select it so that a mistyped start directory is reported, instead of opening an
-                // empty v3 prefix.
+                // The start directory may be mistyped. If v2 has other keys, prefer v2, which reports the mistake; v3
+                // would just show an empty prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;

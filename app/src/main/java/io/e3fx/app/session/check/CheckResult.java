@@ -15,7 +15,6 @@ import java.util.TreeMap;
  */
 public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) {
 
-    /** The result of one step. */
     public sealed interface Step {
 
         /**

@@ -231,7 +231,7 @@ public final class ConnectionCheck {
                 && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
     }
 
-    /** A TLS server either closes a plaintext connection or responds with a plain-text 400. */
+    /** Diagnoses a failed version request. A TLS server reacts to plaintext by disconnecting or with a 400. */
     private ConnectionFinding versionFinding(EtcdException failure) {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
@@ -267,12 +267,12 @@ public final class ConnectionCheck {
         ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
         result = result.with(api);
         return switch (api) {
-            case V2 -> keysOfV2(client);
-            case V3 -> keysOfV3(version);
+            case V2 -> checkV2Keys(client);
+            case V3 -> checkV3Keys(version);
         };
     }
 
-    private boolean keysOfV3(String version) throws InterruptedException {
+    private boolean checkV3Keys(String version) throws InterruptedException {
         ConnectionSettings v3 = responding().with(ApiVersion.V3);
         try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
             var _ = client.confirm();
@@ -314,8 +314,8 @@ public final class ConnectionCheck {
         return ClientLimits.defaults().withTimeouts(stepLimit, stepLimit);
     }
 
-    /** Uses HEAD to avoid downloading the directory, which may hold a million keys. */
-    private boolean keysOfV2(V2Client client) throws InterruptedException {
+    /** Checks the v2 key API with a HEAD request, because the directory may hold a million keys. */
+    private boolean checkV2Keys(V2Client client) throws InterruptedException {
         try {
             String start = access.startRequestPath();
             RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));

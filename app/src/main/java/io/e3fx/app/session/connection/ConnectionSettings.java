@@ -282,7 +282,7 @@ public record ConnectionSettings(
         return start().bytes().text() + "/";
     }
 
-    /** Returns client options that pin the first cluster that responds. */
+    /** Returns client options that accept responses only from the first cluster that responds. */
     public ClientOptions options() {
         return options(newIdentity());
     }
@@ -291,7 +291,7 @@ public record ConnectionSettings(
         return new ClusterIdentity(startRequestPath(), scheduler());
     }
 
-    /** Returns client options that are pinned to the given cluster. */
+    /** Returns client options that accept responses only from the given cluster. */
     public ClientOptions options(ClusterIdentity cluster) {
         return anyCluster().withCluster(cluster);
     }

@@ -27,7 +27,7 @@ public final class Hosts {
                 || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** Whether the host is a loopback or wildcard address, whose meaning depends on the client's machine. */
+    /** Whether the host is a loopback or wildcard address, which refers to a different machine for each client. */
     public static boolean isRelative(String host) {
         return isLoopback(host) || isWildcard(host);
     }

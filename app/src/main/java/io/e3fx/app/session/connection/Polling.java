@@ -8,7 +8,7 @@ import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Keeps periodic work alive after an unexpected exception, which is logged and becomes a failure to show. */
+/** Keeps periodic work running after an unexpected exception. The exception is logged and reported as a failure. */
 public final class Polling {
 
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(3);

@@ -31,7 +31,7 @@ public final class TlsProbe {
     private static final int IP_ADDRESS = 7;
     private static final String HTTP = "HTTP/";
 
-    /** A short wait suffices: a server sends its rejection right after the handshake, and nothing if it accepts. */
+    /** How long to wait for a rejection. A server sends it right after the handshake, so a short wait is enough. */
     private static final int REJECTION_MILLIS = 150;
 
     private final Optional<SSLContext> context;
@@ -52,7 +52,6 @@ public final class TlsProbe {
         this.clock = clock;
     }
 
-    /** The result of a handshake. */
     public sealed interface Outcome {
         /** The server's certificate is trusted. */
         record Trusted(String issuer, Instant notAfter) implements Outcome {}
@@ -137,7 +136,7 @@ public final class TlsProbe {
         }
     }
 
-    /** Some plaintext servers treat a TLS ClientHello as the start of a request line and wait for the rest. */
+    /** Whether the server responds to plain HTTP. Some plaintext servers hang on a TLS handshake instead of failing. */
     private boolean speaksPlain(Endpoint endpoint) {
         int millis = Math.toIntExact(limit.toMillis());
         try (Socket plain = connect(endpoint)) {
@@ -194,7 +193,7 @@ public final class TlsProbe {
         }
     }
 
-    /** In TLS 1.3, the server rejects a missing or invalid client certificate only after the handshake. */
+    /** Waits for a rejection of the client certificate, which in TLS 1.3 arrives only after the handshake. */
     private static void waitForRejection(SSLSocket socket) throws IOException {
         socket.setSoTimeout(REJECTION_MILLIS);
         socket.getOutputStream().flush();
@@ -226,7 +225,7 @@ public final class TlsProbe {
         return names.isEmpty() ? List.of(certificate.getSubjectX500Principal().getName()) : List.copyOf(names);
     }
 
-    /** Used only to inspect an untrusted certificate; no data is sent over the connection. */
+    /** Returns a context that trusts any certificate. It is used only to inspect certificates, never to send data. */
     private static SSLContext trustingAll() throws IOException {
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF).context();
     }

@@ -3,7 +3,7 @@ package io.e3fx.app.session.connection;
 import io.e3fx.client.ApiVersion;
 import java.util.Set;
 
-/** A fact about a keyspace that features adapt to. */
+/** A capability or behaviour of a keyspace. Features check traits instead of the API version. */
 public enum Trait {
     /** Directories are entries: they can be created, be empty and have a TTL. Otherwise they are a view of prefixes. */
     DIRECTORIES,

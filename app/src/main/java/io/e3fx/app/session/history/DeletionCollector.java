@@ -46,7 +46,7 @@ final class DeletionCollector {
         }
     }
 
-    /** Newest first. */
+    /** Returns the deletions, newest first. */
     List<Deletion> deletions() {
         List<Deletion> all = new ArrayList<>();
         deletions.forEach((revision, keys) -> all.add(

@@ -62,7 +62,7 @@ public final class PastKeys {
         }
     }
 
-    /** All changes in the covered revisions, oldest first for each key, and the size of the values that came with them. */
+    /** All changes in the searched revisions, oldest first for each key, and the total size of the values read. */
     public record Log(List<KeyChange> changes, Coverage coverage, long valueBytes) {}
 
     private final KeyAccess keys;

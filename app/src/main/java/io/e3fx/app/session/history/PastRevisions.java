@@ -22,7 +22,7 @@ public interface PastRevisions {
         }
     }
 
-    /** The revisions that can be read. Blocks; takes two requests if {@code knownOldest} is still the oldest. */
+    /** Returns the range of readable revisions. Blocks; needs only two requests if {@code knownOldest} is unchanged. */
     Range available(long knownOldest) throws EtcdException, InterruptedException;
 
     /**

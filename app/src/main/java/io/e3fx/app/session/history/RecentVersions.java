@@ -38,7 +38,7 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
         versions = List.copyOf(versions);
     }
 
-    /** Only the current version. */
+    /** Creates a history that contains only the current version. */
     public static RecentVersions of(KeyEntry current) {
         return limited(List.of(current));
     }

@@ -25,7 +25,7 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     private @Nullable V3Client client;
     private boolean isClosed;
 
-    /** The options must not include the session's cluster identity, because it may track v2 indexes. */
+    /** Creates the probe. {@code options} must omit the session's cluster identity, which may track v2 indexes. */
     public EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
         this.endpoints = endpoints;
         this.options = options;
@@ -44,7 +44,7 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     @Override
     public Duration send(Endpoint endpoint) throws EtcdException, InterruptedException {
         V3Client member = client().via(endpoint);
-        // Another cluster may have taken over the port.
+        // Check the cluster ID, because another cluster may now be listening on this port.
         Optional<String> id = member.members().clusterId();
         if (id.isEmpty() || !id.equals(cluster.id())) {
             throw new ClientException(Reason.OTHER_CLUSTER, endpoint.toString());

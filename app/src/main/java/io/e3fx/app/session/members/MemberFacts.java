@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  */
 public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {
 
-    /** The share of the quota from which a database is reported as nearly full. */
+    /** The fraction of the quota at which a database is reported as nearly full. */
     public static final double QUOTA_WARNING = 0.8;
 
     public static final double QUOTA_CRITICAL = 0.95;

@@ -51,7 +51,7 @@ public final class MemberLocator {
     /**
      * The result of one round of probes.
      *
-     * @param responses by the address that was probed, which includes all entered ones
+     * @param responses the response from each probed address; all user-entered addresses are included
      */
     public record Round(List<Location> locations, Map<Endpoint, Optional<Response>> responses) {
 
@@ -93,7 +93,7 @@ public final class MemberLocator {
         Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
                 .filter(trusted -> round.at(trusted).isPresent())
                 .findFirst();
-        // The member behind a user-entered address is unknown until that address has responded.
+        // Try no other address until a user-entered address has responded and shown which member is behind it.
         if (reference.isPresent() || !anchors.isEmpty()) {
             List<Endpoint> untried = members.stream()
                     .map(member -> new Candidates(member, candidates(member, members)))
@@ -182,7 +182,7 @@ public final class MemberLocator {
                     .findFirst();
         }
 
-        /** A learner does not reveal its ID to a user who may not call Status. */
+        /** Whether the response may be from this member. Learners omit their ID if the user may not call Status. */
         private boolean isOwn(Response response) {
             return response.memberId().equals(member.id())
                     || response.memberId().isEmpty()
@@ -287,7 +287,7 @@ public final class MemberLocator {
         return Hosts.isSame(url, entered) || (Hosts.isWildcard(url.host()) && url.port() == entered.port());
     }
 
-    /** Members that reach each other over loopback share a machine. */
+    /** Returns the member's peer hosts. All loopback and wildcard hosts become "localhost", as they share a machine. */
     private static Stream<String> peerHosts(Member member) {
         return endpoints(member.peerUrls()).stream()
                 .map(url -> Hosts.isRelative(url.host()) ? "localhost" : url.host());

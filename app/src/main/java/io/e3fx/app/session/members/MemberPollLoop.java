@@ -56,7 +56,7 @@ public final class MemberPollLoop implements Runnable {
     private List<Member> known = List.of();
     private boolean isPaused;
 
-    /** Whether a request of the current round was rejected for its credentials. */
+    /** Whether the credentials were rejected during the current poll. */
     private volatile boolean isDenied;
 
     /**
@@ -176,10 +176,7 @@ public final class MemberPollLoop implements Runnable {
         return observedStates;
     }
 
-    /**
-     * Several user-entered addresses may reach the same member, and an address may reach a member that is not in the
-     * member list.
-     */
+    /** Returns the state at an address. Several addresses may reach one member, and that member may be unlisted. */
     private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
         return view.at(address)
                 .or(() -> view.members().stream()

@@ -22,9 +22,9 @@ public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, R
         ADVERTISED,
         /** Only an address that the user entered and that the member does not advertise. */
         ENTERED,
-        /** No address: the advertised URLs may lead to another server, as loopback and wildcard URLs can. */
+        /** No address is used, because the advertised URLs (loopback, for example) may lead to another server. */
         AMBIGUOUS,
-        /** No address: the member advertises only Unix sockets, or only http URLs while the connection uses TLS. */
+        /** No address is usable: the member advertises only Unix sockets, or only http URLs on a TLS connection. */
         UNSUPPORTED
     }
 

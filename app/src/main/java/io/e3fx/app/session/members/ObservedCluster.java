@@ -18,7 +18,7 @@ import java.util.Set;
  */
 public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> failure) {
 
-    /** The view before the first round. */
+    /** The state before the first poll. */
     public static final ObservedCluster NOTHING = new ObservedCluster(List.of(), Optional.empty());
 
     public ObservedCluster {

@@ -48,7 +48,7 @@ final class PeerConnections {
     }
 
     /**
-     * The IDs of the peers that the witness is connected to; absent if that is unknown or not needed. May block.
+     * Returns the IDs of the witness's connected peers; empty if they are unknown or not needed. May block.
      *
      * @param silentIds the members that do not respond to the app
      */

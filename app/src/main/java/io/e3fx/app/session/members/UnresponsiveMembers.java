@@ -67,8 +67,8 @@ final class UnresponsiveMembers {
     }
 
     /**
-     * A follower keeps reporting a dead leader until its election timeout, so a closed peer connection overrides that
-     * report.
+     * Returns the member's state according to its peers. A closed peer connection outweighs being named as leader,
+     * because followers keep naming a dead leader until their election timeout.
      */
     private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
         if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {
@@ -89,7 +89,7 @@ final class UnresponsiveMembers {
             case LEADER, CONNECTED -> false;
             // If the reporting member has no leader, it may itself be the partitioned member.
             case DISCONNECTED -> isWitnessConnected || wasProbed;
-            // Silence shows that a member is down only if its address has worked before.
+            // Without a peer's report, an unresponsive member counts as down only if its address has worked before.
             case NONE -> location.address().isPresent();
         };
         return isDown ? ObservedState.DOWN : ObservedState.UNREACHABLE;

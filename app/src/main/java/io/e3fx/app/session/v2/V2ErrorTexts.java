@@ -22,7 +22,7 @@ public final class V2ErrorTexts {
         };
     }
 
-    /** The name of the advice that follows the server's own message. */
+    /** Returns the name of the advice text to show after the server's error message. */
     public static Optional<String> nextStep(EtcdError error) {
         return switch (ErrorCode.of(error)) {
             case 106, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 403, 404 -> Optional.of("FIX_REQUEST");

@@ -55,7 +55,7 @@ public record KnownClusters(
 
     private static final int MAX_RECENT = 6;
 
-    /** Marks are more valuable than recent addresses, so many more are kept. */
+    /** This limit is far higher than that for recent addresses, because losing a mark costs the user more. */
     private static final int MAX_MARKS = 200;
 
     public KnownClusters {

@@ -39,14 +39,12 @@ public record Settings(
         CHINESE
     }
 
-    /** The colour theme. */
     public enum Appearance {
         SYSTEM,
         LIGHT,
         DARK
     }
 
-    /** Whether long lines wrap. */
     public enum Wrapping {
         ON,
         OFF

@@ -22,10 +22,8 @@ import javafx.stage.Stage;
 /** Holds the current settings, saves changes in the background, and restores the window's position. */
 public final class SettingsStore {
 
-    /** The default window width. */
     public static final double WIDTH = 1280;
 
-    /** The default window height. */
     public static final double HEIGHT = 800;
 
     private static final double MIN_VISIBLE = 80;
@@ -50,7 +48,7 @@ public final class SettingsStore {
     /**
      * Starts from the loaded settings.
      *
-     * @param warn notified when the settings cannot be saved: once, and again after each change of the connections
+     * @param warn notified when a save fails; not notified again until the saved connections change
      */
     public SettingsStore(SettingsFile file, Settings settings, Background background, Consumer<String> warn) {
         this.file = file;

@@ -37,7 +37,7 @@ public final class Theme implements AutoCloseable {
     private static final String LIGHT = sheet("light.css");
     private static final String DARK = sheet("dark.css");
 
-    /** For displays without a compositor, where a menu's shadow and rounded corners would be drawn white. */
+    /** The style sheet for displays without a compositor, which draw a menu's shadow and rounded corners white. */
     private static final String OPAQUE = sheet("opaque.css");
 
     private final ObjectProperty<Settings.Appearance> appearance;
@@ -77,7 +77,6 @@ public final class Theme implements AutoCloseable {
         zoomPercent.set(ZOOMS.get(Math.clamp(now + steps, 0, ZOOMS.size() - 1)));
     }
 
-    /** Whether the colours are dark at the moment. */
     public boolean isDark() {
         return switch (appearance.get()) {
             case LIGHT -> false;

@@ -69,7 +69,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         });
     }
 
-    /** False for a directory, unless it is a v2 directory whose TTL is counting down. */
+    /** Whether the selection has details to show. A directory has none, unless it is a v2 directory with a TTL. */
     ObservableValue<Boolean> hasDetailsProperty() {
         return hasDetails;
     }

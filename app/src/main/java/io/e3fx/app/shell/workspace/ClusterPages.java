@@ -70,7 +70,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         this(access, Optional.empty(), actions, settingsStore, context, host);
     }
 
-    /** Shows a snapshot, and closes it with the page. */
+    /** Shows a snapshot, and takes responsibility for closing it. */
     public ClusterPages(SnapshotSession snapshot, SettingsStore settingsStore, PageContext context, PagesHost host) {
         this(snapshot.access(), Optional.of(snapshot), MemberActions.none(), settingsStore, context, host);
     }
@@ -99,7 +99,6 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return total;
     }
 
-    /** The page that is shown. */
     public ObservableValue<Workspace> shownProperty() {
         return shown.getReadOnlyProperty();
     }
@@ -108,7 +107,6 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return shown.get();
     }
 
-    /** The connection of the page that is shown. */
     public ConnectionSettings access() {
         return access(shown());
     }
@@ -189,7 +187,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         pages.values().forEach(page -> page.keys().counts().setActive(isCounting));
     }
 
-    /** An open keyspace is counted by its tree. */
+    /** Updates the key counts. The count of an open keyspace comes from its key tree. */
     private void showCounts() {
         KeyCounts all = detected;
         for (Workspace page : pages.values()) {

@@ -178,7 +178,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return editor;
     }
 
-    /** The open keys and directories. */
     public KeyTabsViewModel tabs() {
         return tabs;
     }

@@ -111,7 +111,7 @@ final class CommandRules {
                             .map(denied -> Optional.ofNullable(denied.get(command))
                                     .map(path -> page.text("readOnly.denied", path))));
         }
-        // These would read the current keys instead of the displayed ones.
+        // Disable these commands at a past revision, because they would read the current keys instead.
         ObservableValue<Boolean> isPresent = cluster.sourceProperty().map(source -> !source.isPast());
         require(
                 isPresent,
@@ -182,7 +182,7 @@ final class CommandRules {
         Stream.of(affected).forEach(command -> commands.enableWhen(command, condition));
     }
 
-    /** The inputs may outlive the page, so they are followed only until it closes. */
+    /** Returns a value derived from the inputs. Stops observing them when the page closes, as they may outlive it. */
     private <T> ObservableValue<T> computed(Supplier<T> value, ObservableValue<?>... inputs) {
         ObjectProperty<T> result = new SimpleObjectProperty<>();
         page.scope().onChange(() -> result.set(value.get()), inputs);

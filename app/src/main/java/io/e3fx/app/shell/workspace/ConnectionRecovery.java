@@ -43,7 +43,7 @@ final class ConnectionRecovery {
     private void reload(Rollback rollback) {
         replacePage.run();
         String text = page.text("rolledBack", Texts.number(rollback.fromIndex()), Texts.number(rollback.toIndex()));
-        // The notice stays until it is dismissed, but a draft's conflict may take the banner slot first.
+        // Show a toast as well as the persistent notice, because a draft's conflict banner may hide the notice.
         page.host().warn(text);
         page.host().notice(page.cluster(), Optional.of(new Notice(text, () -> {}, () -> {})));
     }

@@ -4,7 +4,7 @@ import io.e3fx.app.shell.settings.Settings;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.Region;
 
-/** The tree, the center pane and the Details pane, which gives its width to a directory's table. */
+/** The tree, the center pane and the Details pane. Details is removed to make space for a directory's table. */
 final class KeysSplit extends SplitPane {
 
     private static final double MIN_CENTER_WIDTH = 340;
@@ -31,7 +31,7 @@ final class KeysSplit extends SplitPane {
         });
     }
 
-    /** Remembered while the Details pane is absent. */
+    /** The position of the Details pane's divider, which is remembered while that pane is hidden. */
     double detailsDivider() {
         return getDividers().size() > 1 ? getDividerPositions()[1] : detailsDivider;
     }

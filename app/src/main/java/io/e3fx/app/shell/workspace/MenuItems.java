@@ -51,7 +51,7 @@ public final class MenuItems {
         return item;
     }
 
-    /** Runs a command of the current table. Returns false if it is absent. */
+    /** Runs a command of the current page. Returns false if the page does not offer the command. */
     public boolean run(AppCommand command) {
         return table.getValue() != null && table.getValue().run(command);
     }
@@ -69,7 +69,7 @@ public final class MenuItems {
                 table.flatMap(commands -> commands.checkedProperty(command)).orElse(false);
         isOn.subscribe(item::setSelected);
         item.setOnAction(_ -> {
-            // JavaFX has flipped the check mark already, but the command may be rejected.
+            // Reset the check mark that JavaFX has just toggled, because the command may be rejected.
             item.setSelected(isOn.getValue());
             run(command);
         });

@@ -45,7 +45,7 @@ final class ValueCommands {
         return () -> editor.shownFinder().ifPresent(action);
     }
 
-    /** The action does nothing while a comparison or a merge hides the value. */
+    /** Wraps an action on the value pane so that it does nothing while a diff or a merge hides that pane. */
     private static Runnable value(EditorView editor, Consumer<ValuePane> action) {
         return () -> editor.shownValue().ifPresent(action);
     }

@@ -10,7 +10,6 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     /** Unchanged lines that are shown on each side of a change. */
     private static final int CONTEXT = 3;
 
-    /** One line of the comparison. */
     sealed interface Row {
 
         /**

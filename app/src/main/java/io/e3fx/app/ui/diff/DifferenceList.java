@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DifferenceList extends ListView<Difference.Row> {
 
-    /** Further rows are counted but not shown: nobody reads that far. */
+    /** The most rows shown. Nobody reads further, so the rest are only counted. */
     static final int MAX_ROWS = 5_000;
 
     /** Longer lines are truncated because their layout is slow. */

@@ -18,7 +18,7 @@ record Marks(List<Span> before, List<Span> after) {
     /** Longer lines get no word diff, which would be slow to compute and to display. */
     static final int MAX_CHARACTERS = 2_000;
 
-    /** Further line pairs of a hunk get no word diff: it is of no use in a change that large. */
+    /** The most line pairs per hunk that get a word diff, which is of no use in a larger change. */
     static final int MAX_PAIRS = 1_000;
 
     private static final Marks NONE = new Marks(List.of(), List.of());
@@ -41,7 +41,7 @@ record Marks(List<Span> before, List<Span> after) {
         return marks;
     }
 
-    /** Lines that have less than a third in common count as unrelated and get no marks. */
+    /** Returns the differing words of two lines; none if the lines have less than a third in common. */
     static Marks between(String before, String after) {
         if (before.length() > MAX_CHARACTERS || after.length() > MAX_CHARACTERS) {
             return NONE;

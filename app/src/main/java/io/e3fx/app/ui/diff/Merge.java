@@ -111,7 +111,10 @@ public record Merge(List<Part> parts) {
             return end;
         }
 
-        /** Changes to adjacent lines count as overlapping, as in other merge tools, because they are often related. */
+        /**
+         * Whether the hunk overlaps the range. As in other merge tools, changes to adjacent lines count as overlapping,
+         * because they are often related.
+         */
         private static boolean touches(int start, int end, ValueLines.Hunk hunk) {
             return hunk.from() <= end && hunk.to() >= start;
         }

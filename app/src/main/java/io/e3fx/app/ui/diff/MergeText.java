@@ -38,7 +38,7 @@ public record MergeText(String text, List<ConflictRange> places) {
     public enum Resolution {
         MINE,
         THEIRS,
-        /** Mine, then theirs. */
+        /** The draft's lines, followed by the server's lines. */
         BOTH,
         /** Edited manually. */
         BY_HAND
@@ -76,7 +76,6 @@ public record MergeText(String text, List<ConflictRange> places) {
         }
     }
 
-    /** The number of unresolved conflicts. */
     public int openCount() {
         return (int)
                 places.stream().filter(place -> place.resolution().isEmpty()).count();

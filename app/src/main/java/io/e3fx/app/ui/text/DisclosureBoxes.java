@@ -16,7 +16,7 @@ public final class DisclosureBoxes extends HBox {
     private final CheckBox managedFields;
     private final CheckBox secrets;
 
-    /** Hidden until {@link #offerFor} finds an object. */
+    /** Creates the check boxes, which stay hidden until {@link #offerFor} finds a Kubernetes object. */
     public DisclosureBoxes(Texts texts, Consumer<Disclosure> onChange) {
         managedFields = new CheckBox(texts.get("kubernetes.managedFields"));
         secrets = new CheckBox(texts.get("kubernetes.reveal"));
@@ -44,7 +44,7 @@ public final class DisclosureBoxes extends HBox {
         return new Disclosure(managedFields.isSelected(), secrets.isSelected());
     }
 
-    /** Checks the boxes without reporting a change. */
+    /** Sets the check boxes without calling the change listener. */
     public void select(Disclosure disclosure) {
         managedFields.setSelected(disclosure.managedFields());
         secrets.setSelected(disclosure.secrets());

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record RowContent(String number, int offset, int column, List<Run> runs) {
 
-    /** For longer rows, only the visible part is laid out. */
+    /** For a row longer than this, only the visible part is laid out. */
     private static final int LONG = 300;
 
     /** Text with a uniform style. */

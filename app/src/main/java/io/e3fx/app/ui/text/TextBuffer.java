@@ -43,7 +43,10 @@ public final class TextBuffer {
             return text.substring(from(), to());
         }
 
-        /** The same selection in another text; empty if the texts differ in more than whitespace up to there. */
+        /**
+         * Maps the selection onto a reformatted copy of the text. Returns empty if the two texts differ in anything but
+         * whitespace before the end of the selection.
+         */
         public Optional<State> in(String other) {
             return offsetIn(other, anchor)
                     .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
@@ -72,7 +75,6 @@ public final class TextBuffer {
     private final List<Consumer<Edit>> listeners = new ArrayList<>();
     private final UndoHistory history = new UndoHistory();
 
-    /** The text and the cursor. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }

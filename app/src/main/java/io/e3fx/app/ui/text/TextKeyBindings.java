@@ -37,7 +37,7 @@ final class TextKeyBindings {
         }
     }
 
-    /** In a read-only view, Tab still moves the focus, and undo belongs to the window. */
+    /** Whether this key starts an edit in a read-only view. Tab and Undo do not, because the window handles them. */
     private static boolean startsEditing(KeyEvent press) {
         return switch (press.getCode()) {
             case BACK_SPACE, DELETE -> true;
@@ -127,7 +127,7 @@ final class TextKeyBindings {
         return true;
     }
 
-    /** Stops short of the end of a wrapped row, because that offset belongs to the next row. */
+    /** Returns the offset of a column. Never returns a wrapped row's end, which belongs to the next row. */
     private static int offset(Rows rows, int row, int column) {
         int offset = Columns.offsetAt(rows.text(), rows.start(row), rows.end(row), column);
         return rows.continues(row) && offset == rows.end(row) ? CursorMovement.previous(rows.text(), offset) : offset;

@@ -125,10 +125,10 @@ final class TextPage extends Pane {
             view.setVisible(true);
             view.resizeRelocate(0, viewport.scroll().y(row), getWidth(), metrics.rowHeight());
             int more = view.work(content);
-            boolean isTooMuch = work > 0 && work + more > MAX_RUNS_PER_FRAME;
-            work += isTooMuch ? 0 : more;
-            view.show(isTooMuch ? view.fallback(content) : content, metrics, numbersEnd, textX);
-            if (isTooMuch) {
+            boolean isOverBudget = work > 0 && work + more > MAX_RUNS_PER_FRAME;
+            work += isOverBudget ? 0 : more;
+            view.show(isOverBudget ? view.fallback(content) : content, metrics, numbersEnd, textX);
+            if (isOverBudget) {
                 colouring.start();
             }
             view.clearMarks();

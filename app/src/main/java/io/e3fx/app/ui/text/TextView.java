@@ -91,7 +91,10 @@ public final class TextView extends Region implements UndoableText {
         return editable.get();
     }
 
-    /** Sets what runs when the user types in the read-only view. If that makes the view editable, the input is applied. */
+    /**
+     * Sets the action to run when the user types while the view is read-only. If the action makes the view editable,
+     * the input is applied.
+     */
     public void setOnTyping(Runnable action) {
         onTyping = action;
     }
@@ -174,7 +177,6 @@ public final class TextView extends Region implements UndoableText {
                 : page.row(row).offset(x);
     }
 
-    /** Where the cursor is on the screen. */
     Point2D caretOnScreen() {
         layout();
         return page.caretOnScreen();

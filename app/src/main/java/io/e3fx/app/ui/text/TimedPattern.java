@@ -17,7 +17,6 @@ public final class TimedPattern {
     /** About as long as a user is willing to wait. Well-behaved expressions take milliseconds per megabyte. */
     public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Whether matching is case-sensitive. */
     public enum Case {
         EXACT,
         IGNORED
@@ -52,7 +51,7 @@ public final class TimedPattern {
         return new TimedPattern(Pattern.compile(query, flags), isPlain ? query.toLowerCase(Locale.ROOT) : "");
     }
 
-    /** Rules out most short texts far faster than a matcher. */
+    /** Returns false if the text cannot match. For short texts, this check is far faster than a matcher. */
     public boolean mayMatch(String text) {
         return text.toLowerCase(Locale.ROOT).contains(literal);
     }

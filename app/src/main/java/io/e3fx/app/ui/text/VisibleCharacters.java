@@ -6,7 +6,7 @@ package io.e3fx.app.ui.text;
  */
 final class VisibleCharacters {
 
-    /** Available in every font, unlike the Unicode control pictures. */
+    /** The return arrow, which every font has, unlike the Unicode control pictures. */
     private static final char RETURN = '\u21B5';
 
     private static final char OTHER = '\u00A4';

@@ -35,13 +35,11 @@ public final class Finder implements AutoCloseable {
         return bar;
     }
 
-    /** Enables or disables replacing. */
     public void setEditable(boolean isEditable) {
         this.isEditable = isEditable;
         bar.setEditable(isEditable);
     }
 
-    /** Opens the find bar. */
     public void find() {
         bar.prompt(false);
     }

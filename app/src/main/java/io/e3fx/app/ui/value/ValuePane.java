@@ -77,7 +77,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         show(key, value, 0);
     }
 
-    /** Shows a stored value, whose mod revision is the {@code resourceVersion} of a Kubernetes object. */
+    /** Shows a stored value. For a Kubernetes object, the mod revision is shown as its {@code resourceVersion}. */
     public void show(Key key, Bytes value, long modRevision) {
         model.show(key, value, modRevision);
     }
@@ -99,7 +99,6 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return finder;
     }
 
-    /** Asks for a line to go to. */
     public void goToLine() {
         goToBar.prompt();
     }

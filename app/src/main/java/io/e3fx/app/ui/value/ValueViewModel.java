@@ -24,7 +24,7 @@ import javafx.util.Subscription;
 
 /**
  * A value with its display mode and detected format. Slow work runs in the background, and stale results are dropped.
- * Only typing, and reformatting while editable, modify the value. Confined to the FX thread.
+ * The value changes only if the user types, or reformats it during an edit. Confined to the FX thread.
  */
 final class ValueViewModel implements AutoCloseable {
 
@@ -79,7 +79,6 @@ final class ValueViewModel implements AutoCloseable {
         return state.getReadOnlyProperty();
     }
 
-    /** The syntax highlighting of the displayed text. */
     ReadOnlyObjectProperty<Spans> coloursProperty() {
         return colours.getReadOnlyProperty();
     }
@@ -163,7 +162,7 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Requests editing and keeps the cursor's place. A decoded view has no such place in the value, and says so. */
+    /** Starts editing at the cursor. Shows an error in a decoded view, whose positions do not map to the value. */
     void startTyping(Runnable edit) {
         Display display = state.get().display();
         Display editable = Display.of(state.get().facts().bytes(), true);
@@ -349,7 +348,6 @@ final class ValueViewModel implements AutoCloseable {
         state.set(state.get().editable(mayType && display.isEditable() && isLossless));
     }
 
-    /** The result of analysing a value. */
     private record Analysis(Facts facts, Spans colours, FormatCheck check) {
         static Analysis at(Bytes value, Optional<Format> selected, Format before) {
             ByteKind kind = ByteKind.of(value);

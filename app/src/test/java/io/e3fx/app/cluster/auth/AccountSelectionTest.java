@@ -35,7 +35,7 @@ class AccountSelectionTest {
     }
 
     @Test
-    void preventsLockout() {
+    void disablesActionsThatWouldLockOutRootOrCurrentUser() {
         AccountSelection root = selection(true, Scope.ALL, "root", "root");
         assertThat(root.disabledReason(Action.REMOVE_USER)).contains(DisabledReason.ROOT_USER);
         assertThat(root.disabledReason(Action.SET_PASSWORD)).isEmpty();

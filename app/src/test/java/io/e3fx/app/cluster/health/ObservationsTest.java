@@ -63,7 +63,7 @@ class ObservationsTest {
     }
 
     @Test
-    void reportsOneQuotaFindingAtATime() {
+    void quotaFindingEscalatesUntilNospaceAlarmReplacesIt() {
         bytes = 800;
         assertThat(poll(member("a", LEADER, 9)))
                 .containsExactly(new Finding.NearQuota("a", 800, 100, 1000, Severity.WARNING));
@@ -154,7 +154,7 @@ class ObservationsTest {
     }
 
     @Test
-    void reportsUnusedAdvertisedUrl() {
+    void reportsMemberReachableOnlyAtEnteredAddress() {
         assertThat(poll(routed(LEADER, MemberRoute.Kind.ENTERED, MemberRoute.Report.NONE)))
                 .containsExactly(new Finding.AdvertisedUrlsUnreachable(
                         List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));

@@ -59,7 +59,7 @@ class MaintenanceViewModelTest {
     }
 
     @Test
-    void explainsThatMembersWithholdTheirStatus(FxRobot robot) {
+    void explainsThatRootRoleIsRequiredWhenStatusIsDenied(FxRobot robot) {
         createModel(robot);
         robot.interact(() -> {
             MaintenanceView view = new MaintenanceView(model, _ -> {}, new Controls(Texts.load(), "maintenance"));

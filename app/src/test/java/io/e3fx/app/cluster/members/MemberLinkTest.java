@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The links are 1-2, 1-3 and 2-3. */
+/** Assertions list the links between three members in the order 1-2, 1-3, 2-3. */
 class MemberLinkTest {
 
     @Test

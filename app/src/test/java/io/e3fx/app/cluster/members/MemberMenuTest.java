@@ -46,7 +46,7 @@ class MemberMenuTest {
         assertThat(offered()).containsExactly("STOP-etcd1", "WIPE-etcd1");
     }
 
-    /** The second click of a double click would run the item under the pointer. */
+    /** If the menu covered its button, the second click of a double click would run a menu item. */
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.9})
     void tallMenuDoesNotCoverItsButton(double shareOfScreenWidth, FxRobot robot) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MemberRowTest {
 
     @Test
-    void comparesTheSizeOnlyWithAKnownQuota() {
+    void showsQuotaPercentageOnlyIfQuotaIsKnown() {
         assertThat(database(OptionalLong.of(4096))).isEqualTo("1.0 KiB of 4.0 KiB (25%)");
         assertThat(database(OptionalLong.empty())).isEqualTo("1.0 KiB, quota unknown");
         assertThat(database(OptionalLong.of(Long.MAX_VALUE))).isEqualTo("1.0 KiB, quota disabled");

@@ -25,7 +25,7 @@ class SpacePaneTest {
 
     @ParameterizedTest
     @CsvSource({"100, 0.0001", "99999, 0.1", "100000, 0.1", "800000, 0.8", "1200000, 1"})
-    void barIsDrawnAgainstTheQuota(long databaseBytes, double shareOfBar) {
+    void barShowsDatabaseSizeRelativeToQuota(long databaseBytes, double shareOfBar) {
         var space = new Space(
                 databaseBytes, List.of(new Space.Part(Space.Kind.LIVE, databaseBytes)), OptionalLong.of(QUOTA_BYTES));
         double share = FxExtension.onFx(() -> {

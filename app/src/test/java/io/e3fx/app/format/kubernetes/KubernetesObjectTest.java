@@ -117,13 +117,13 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void textAndManifestsStayText() {
+    void classifiesPlainTextAndManifestsAsText() {
         assertThat(List.of("", "hi", "\n\n0123456789", "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{}}"))
                 .allMatch(text -> ByteKind.of(Bytes.of(text)) == ByteKind.TEXT);
     }
 
     @Test
-    void depthAndSizeAreBounded() {
+    void limitsDecodingOfDeeplyNestedOrOversizedObjects() {
         ByteString unknown = message(1, 1);
         ByteString schema = message(1, "id");
         for (int i = 0; i < 3_000; i++) {

@@ -80,7 +80,7 @@ class ChildTableTest {
         assertThat(row.queryAccessibleAttribute(AccessibleAttribute.SELECTED)).isEqualTo(true);
     }
 
-    /** Covers both a listed directory and one reported by a watch. */
+    /** Covers both a directory from a listing and a directory from a watch event. */
     @Test
     void showsNoRevisionForV3Directory(FxRobot robot) {
         robot.interact(() -> table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));

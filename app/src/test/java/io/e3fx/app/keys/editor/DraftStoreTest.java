@@ -89,7 +89,7 @@ class DraftStoreTest {
     }
 
     @Test
-    void forgetsSavedDraft() {
+    void doesNotRestoreDraftAfterItWasSaved() {
         keys.put("/k", "old");
         EditorViewModel editor = open("one");
         editor.select(Optional.of(Key.of("/k")));

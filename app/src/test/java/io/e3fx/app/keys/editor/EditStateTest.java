@@ -79,7 +79,7 @@ class EditStateTest {
     }
 
     @Test
-    void revertAfterKeepMineShowsTheDirectoryThatReplacedTheKey() {
+    void revertingKeptDraftShowsDirectoryThatReplacedKey() {
         KeyNode directory = directory("/k", 8);
         EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
 

@@ -124,7 +124,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void closingKeepsMergeInDraft() {
+    void closingEditorKeepsUnfinishedMergeInDraft() {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();

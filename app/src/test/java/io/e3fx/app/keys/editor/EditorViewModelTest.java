@@ -62,14 +62,14 @@ class EditorViewModelTest {
     @Test
     void doesNotReadKnownDirectory() {
         KeyNode directory = KeyNodes.directory("/large", 3);
-        EditorViewModel knowing = new EditorViewModel(
+        EditorViewModel withKnownSize = new EditorViewModel(
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
-        knowing.select(Optional.of(Key.of("/large")));
-        assertThat(knowing.stateProperty().get().shown()).contains(directory);
-        knowing.select(Optional.of(Key.of("/k")));
+        withKnownSize.select(Optional.of(Key.of("/large")));
+        assertThat(withKnownSize.stateProperty().get().shown()).contains(directory);
+        withKnownSize.select(Optional.of(Key.of("/k")));
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 

@@ -215,7 +215,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void reportsExpiryWithoutAuthor(FxRobot robot) {
+    void reportsThatKeyExpiredDuringEdit(FxRobot robot) {
         keys.use(ApiVersion.V2);
         edit(robot, "green", "red");
         Event end = keys.expire("/k");

@@ -101,17 +101,17 @@ class ValueBenchmark {
     }
 
     @Test
-    void jsonOnManyLines(FxRobot robot) throws Exception {
+    void measuresMultilineJson(FxRobot robot) throws Exception {
         measure(robot, "JSON on many lines", lines());
     }
 
     @Test
-    void jsonOnOneLine(FxRobot robot) throws Exception {
+    void measuresSingleLineJson(FxRobot robot) throws Exception {
         measure(robot, "JSON on one line", lines().replace("\n", ""));
     }
 
     @Test
-    void plainText(FxRobot robot) throws Exception {
+    void measuresPlainText(FxRobot robot) throws Exception {
         measure(
                 robot,
                 "plain text",
@@ -122,7 +122,7 @@ class ValueBenchmark {
     }
 
     @Test
-    void base64(FxRobot robot) throws Exception {
+    void measuresBase64(FxRobot robot) throws Exception {
         byte[] bytes = new byte[SIZE * 3 / 4];
         new Random(1).nextBytes(bytes);
         measure(robot, "base64", Base64.getEncoder().encodeToString(bytes));

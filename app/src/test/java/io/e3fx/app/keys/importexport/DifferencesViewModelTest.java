@@ -17,7 +17,6 @@ import io.e3fx.testkit.TestKit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Selecting the differences to apply. */
 class DifferencesViewModelTest {
 
     @AutoClose
@@ -35,7 +34,7 @@ class DifferencesViewModelTest {
     }
 
     @Test
-    void deletesTargetOnlyKeysOnlyIfSelected() {
+    void deletesKeysMissingFromSourceOnlyIfSelected() {
         there.put("/new", "1");
         there.put("/same", "1");
         here.put("/same", "1");

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The preview of an export, and the file that it writes. */
 class ExportViewModelTest {
 
     @AutoClose

@@ -58,7 +58,7 @@ class DraggedFilesTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void deliveredFileIsPrivateAndStaysUntilClose() throws Exception {
+    void draggedOutFileIsOwnerOnlyAndDeletedOnClose() throws Exception {
         files.write();
         files.release(false);
         assertThat(file).hasContent("password");

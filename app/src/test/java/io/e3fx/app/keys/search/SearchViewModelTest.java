@@ -59,7 +59,7 @@ class SearchViewModelTest {
         }
     }
 
-    /** Hits arrive in batches, ten per second. */
+    /** Waits for the next batch of hits. Batches arrive ten times per second. */
     private void deliverHits() {
         kit.clock().advance(Duration.ofMillis(200));
     }
@@ -165,7 +165,7 @@ class SearchViewModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void completesWholeCharacters(ApiVersion api) {
+    void completionDoesNotSplitMultibyteCharacter(ApiVersion api) {
         use(api);
         keys.putAll(Map.of("/café", "", "/cafè", ""));
         type("/c");
@@ -173,7 +173,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void pathCostsOneRequestAfterTypingPauses() {
+    void typedPathSendsOneRequestAfterTypingPauses() {
         keys.putMany(2 * Search.FIRST_KEYS, number -> "/many/" + number, "");
         AtomicInteger reads = countReads();
         model.search(names("/m"), Trigger.TYPING);
@@ -188,7 +188,7 @@ class SearchViewModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void reusesNamesUntilTheWatchHasAGap(ApiVersion api) {
+    void reusesCachedNamesUntilWatchMissesEvents(ApiVersion api) {
         use(api);
         keys.putAll(Map.of("/d/one", "", "/d/two", ""));
         assertThat(type("ONE")).containsExactly("/d/one");
@@ -243,7 +243,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void marksOwnKeyWhoseDirectoryDoesNotMatch() {
+    void listsKeyInsideSameNamedDirectoryEvenIfOnlyKeyMatches() {
         keys.put("/app/a", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
@@ -264,7 +264,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void marksOwnKeyWhenAKeyAppearsBelowIt() {
+    void listsKeyInsideSameNamedDirectoryOnceKeyIsCreatedBelowIt() {
         keys.put("/app", "");
         type("app");
         watch(keys.put("/app/x", ""));
@@ -274,7 +274,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void ignoresChangesInThePast() {
+    void searchAtPastRevisionIgnoresWatchEvents() {
         keys.put("/old", "");
         source = new KeySource.Past(keys.etcdIndex(), keys);
         type("old");

@@ -82,23 +82,23 @@ class KeyTreeBenchmark {
     }
 
     @Test
-    void directoryOf100000Keys(FxRobot robot) throws Exception {
+    void measuresDirectoryOf100000Keys(FxRobot robot) throws Exception {
         measure(robot, 100_000);
     }
 
     @Test
-    void directoryOf1000000Keys(FxRobot robot) throws Exception {
+    void measuresDirectoryOf1000000Keys(FxRobot robot) throws Exception {
         measure(robot, 1_000_000);
     }
 
     @Test
-    void thousandOpenDirectoriesOf1000Keys(FxRobot robot) throws Exception {
+    void measuresThousandOpenDirectoriesOf1000Keys(FxRobot robot) throws Exception {
         measure(robot, 1_000, 1_000);
     }
 
-    /** Large v3 listings have no values. */
+    /** The keys are listed without values, as in any large v3 listing. */
     @Test
-    void tenOpenV3DirectoriesOf10000Keys(FxRobot robot) throws Exception {
+    void measuresTenOpenV3DirectoriesOf10000Keys(FxRobot robot) throws Exception {
         keys.hasValues = false;
         measure(robot, 10, 10_000);
     }
@@ -161,14 +161,14 @@ class KeyTreeBenchmark {
         robot.interact(() -> table.show(Key.of("/big")));
         robot.interact(() -> table.table().requestFocus());
         robot.push(KeyCode.END).push(KeyCode.PAGE_UP).push(KeyCode.HOME);
-        Stalls tabling = meter.stop();
-        print("its table", tabling);
+        Stalls tableStalls = meter.stop();
+        print("its table", tableStalls);
         meter = StallMeter.start();
         storm("/big", count);
         Stalls tableStorm = meter.stop();
         print("the events again, with the table in sight", tableStorm);
         assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
-        assertGoal(moving, storm, selecting, tabling, tableStorm);
+        assertGoal(moving, storm, selecting, tableStalls, tableStorm);
     }
 
     private Stalls moving(FxRobot robot, String from) {

@@ -110,7 +110,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void olderKeyReappearsWhenItsDirectoryIsGone() {
+    void keyReappearsWhenDirectoryOfSameNameIsDeleted() {
         KeyTree tree = loaded.apply(List.of(
                         Event.delete(directory("/d", 11), Optional.empty()),
                         set(key("/d", "v", 2)).at(11)))

@@ -94,7 +94,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void eventsAreShownWithoutReading() {
+    void showsWatchEventsWithoutReloading() {
         model.open(Key.ROOT);
         keys.takeReads();
         model.accept(
@@ -277,7 +277,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void changeWithoutWatchEventDoesNotSuppressEarlierEvents() {
+    void writeToHiddenKeyDoesNotSuppressEarlierWatchEvents() {
         keys.use(ApiVersion.V2);
         keys.put("/a", "1");
         model.open(Key.ROOT);

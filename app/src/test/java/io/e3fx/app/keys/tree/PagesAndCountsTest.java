@@ -53,7 +53,7 @@ class PagesAndCountsTest {
             Object::toString);
 
     @Test
-    void firstPageIsShownButNotTakenForTheWholeDirectory() {
+    void showsFirstPageWhileDirectoryIsStillIncomplete() {
         Hold rest = openFirstPage();
 
         assertThat(rows().size()).isEqualTo(99);
@@ -96,7 +96,7 @@ class PagesAndCountsTest {
     }
 
     @Test
-    void watchGapAndLostResponseDuringTheLoadLoseNothing() {
+    void loadLosesNoKeysDespiteWatchGapAndLostResponse() {
         Hold rest = openFirstPage();
 
         keys.delete("/big/k000");
@@ -152,7 +152,7 @@ class PagesAndCountsTest {
     }
 
     @Test
-    void slowCountDelaysTheNextAndIsOutdatedByAConcurrentChange() {
+    void writeDuringSlowCountMarksItOutdatedUntilDelayedRecount() {
         Hold slow = keys.traffic().holdNextResponse(COUNT);
         startCounting();
         watch(keys.put("/new", "v"));
@@ -181,7 +181,7 @@ class PagesAndCountsTest {
     }
 
     @Test
-    void partlyReadableDirectoryHasALowerBound() {
+    void countOfPartlyReadableDirectoryIsLowerBound() {
         startCounting();
         keys.cluster().enableAuth();
         ConnectionSettings ann = keys.access().as(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);

@@ -52,7 +52,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void loadsVisibleRowsOnceWithThreeRequestsPlusOnePerLease() {
+    void loadsPreviewsInBatchesAndReadsEachLeaseOnce() {
         show(listed(0, i -> i % 3));
         settle();
         assertThat(shown()).allMatch(row -> row.valuePreview().equals("of " + row.key()));

@@ -305,7 +305,7 @@ class ConnectionCheckTest {
         return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     }
 
-    private static HttpServer secure(KeyStore keys, boolean asksClient) throws Exception {
+    private static HttpServer secure(KeyStore keys, boolean needsClientAuth) throws Exception {
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(keys, PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
@@ -315,7 +315,7 @@ class ConnectionCheckTest {
             @Override
             public void configure(HttpsParameters parameters) {
                 SSLParameters ssl = context.getDefaultSSLParameters();
-                ssl.setNeedClientAuth(asksClient);
+                ssl.setNeedClientAuth(needsClientAuth);
                 parameters.setSSLParameters(ssl);
             }
         });

@@ -35,7 +35,7 @@ public final class FakeVersions implements PastRevisions {
                 version);
     }
 
-    /** Each read as key@revision. */
+    /** Returns the recorded reads, each formatted as {@code key@revision}. */
     public List<String> reads() {
         return reads;
     }

@@ -27,7 +27,6 @@ import java.util.function.UnaryOperator;
 /** Fake members that record maintenance requests. A member's port equals its number: etcd1 is at port 1. */
 public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Quotas {
 
-    /** The quota of each member. */
     public OptionalLong quotaBytes = OptionalLong.empty();
 
     /** The recorded operations, in order. */

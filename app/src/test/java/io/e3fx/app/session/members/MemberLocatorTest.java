@@ -40,7 +40,7 @@ class MemberLocatorTest {
         "127.0.0.2:2379, localhost:2379, localhost:2379",
         "remote:2379, 172.17.0.2:2379, 172.17.0.2:2379"
     })
-    void neverProbesAdvertisedUrlIfUserEnteredMembersAddress(String entered, String advertised, String twin)
+    void neverProbesAdvertisedUrlOfMemberAtEnteredAddress(String entered, String advertised, String twin)
             throws Exception {
         servers.put(twin, "a");
         List<Member> members = List.of(member("a", "localhost", advertised));

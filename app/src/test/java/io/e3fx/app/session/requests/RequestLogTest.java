@@ -34,7 +34,7 @@ class RequestLogTest {
     }
 
     @Test
-    void classifiesWatches() {
+    void logsWaitRequestAsWatch() {
         log.ended(exchange("GET", "/v2/keys/?wait=true&stream=true", Optional.empty()));
         assertThat(logged.getFirst().origin()).isEqualTo(LoggedRequest.Origin.WATCH);
     }

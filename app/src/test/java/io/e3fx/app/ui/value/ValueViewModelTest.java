@@ -225,7 +225,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void decodedObjectNeverReplacesValue() {
+    void showingDecodedObjectDoesNotChangeValue() {
         for (Bytes stored : List.of(Samples.secret("hunter2"), Samples.JSON_SECRET)) {
             model.show(Key.of("/secret" + stored.size()), stored, 7);
             settle();

@@ -81,7 +81,7 @@ public final class AdminClient implements AutoCloseable {
                 raft.texts("learners"));
     }
 
-    /** Returns the keyspace without auth ({@code v2} or {@code v3}) if auth is enabled for only one of the two. */
+    /** If auth is enabled for only one keyspace, returns the name of the other: {@code v2} or {@code v3}. */
     public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
         return execute(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
     }

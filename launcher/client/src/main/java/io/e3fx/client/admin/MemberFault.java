@@ -27,7 +27,6 @@ public record MemberFault(Effect effect, Optional<String> peerId, Direction dire
         record Delay(Duration by) implements Effect {}
     }
 
-    /** The direction of the affected calls. */
     public enum Direction {
         /** Calls from peers to the member. */
         IN,

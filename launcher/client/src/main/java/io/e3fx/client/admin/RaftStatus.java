@@ -23,7 +23,6 @@ public record RaftStatus(
         learnerIds = List.copyOf(learnerIds);
     }
 
-    /** Whether the member considers itself the leader. */
     public boolean isLeader() {
         return leaderId.equals(Optional.of(memberId));
     }

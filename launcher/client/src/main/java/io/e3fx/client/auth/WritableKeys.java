@@ -2,7 +2,7 @@ package io.e3fx.client.auth;
 
 import io.e3fx.client.Key;
 
-/** A snapshot of the keys that the user's roles allow the user to write. Immutable; its methods send no requests. */
+/** The keys that the user's roles allowed writing when the roles were read. Immutable; sends no requests. */
 public interface WritableKeys {
 
     /** Allows all keys. Also used when the permissions are unknown. */

@@ -23,7 +23,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
     /** About the duration of an election in a local cluster. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** A member's own view of its role, which is stale if it was deposed and has not noticed. */
+    /** A member's own view of its role. A deposed leader may still claim to be the leader. */
     public interface Claim {
         boolean isLeader();
 
@@ -66,7 +66,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
     public Optional<Response> poll(Endpoint address) throws InterruptedException {
         try {
             Instant start = scheduler.instant();
-            // A learner serves Status, but not MemberList.
+            // Use Status, because a learner does not serve MemberList.
             Reply<MemberStats> stats = client.via(address).stats();
             return Optional.of(new Response(stats, Duration.between(start, scheduler.instant())));
         } catch (EtcdException _) {
@@ -90,7 +90,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
         Optional<Endpoint> last = Optional.empty();
         while (true) {
             List<Endpoint> addresses = members.get();
-            // A leader steps down when it loses its quorum, so a stable cluster needs only one request per round.
+            // Asking the last leader is usually enough, because a leader steps down when it loses its quorum.
             Optional<Endpoint> leader =
                     findLeader(last.filter(addresses::contains).stream().toList());
             if (leader.isEmpty()) {

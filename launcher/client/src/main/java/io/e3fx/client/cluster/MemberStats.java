@@ -33,13 +33,12 @@ public record MemberStats(
         this(id, name, role, startTime, leaderId, leaderSince, Optional.empty());
     }
 
-    /** A member's Raft role. */
     public enum Role {
         LEADER,
         FOLLOWER,
         /** A candidate or pre-candidate. */
         CANDIDATE,
-        /** The member reveals its role only to root, as etcd 3.5.28 to 3.5.30 and some 3.6 releases do. */
+        /** The role is unknown, because etcd 3.5.28 to 3.5.30 and some 3.6 releases reveal it only to root. */
         UNTOLD
     }
 }

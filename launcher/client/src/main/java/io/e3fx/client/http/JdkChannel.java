@@ -89,8 +89,8 @@ final class JdkChannel implements HttpChannel {
     }
 
     /**
-     * In TLS 1.3, a server rejects a client certificate after the handshake, when the request is already in flight. Its
-     * alert may be lost when it aborts the connection (RFC 8446 section 4.4.2.4), so the cause can only be guessed.
+     * Returns a hint if the server may have rejected the client certificate. This is a guess: in TLS 1.3 the rejection
+     * comes after the handshake, and its alert may be lost with the connection (RFC 8446 section 4.4.2.4).
      */
     private static String rejectionOverTls(HttpRequest request, Throwable cause) {
         return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)

@@ -32,7 +32,7 @@ public final class JsonBody {
         void read(String name, JsonParser parser) throws IOException;
     }
 
-    // The longest possible key is about 2,000 directories deep, and each directory nests an object in an array.
+    // The JSON nesting limit. A key can be about 2,000 directories deep, and each adds an array and an object.
     private static final int MAX_NESTING = 10_000;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()

@@ -72,14 +72,12 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         return new RawRequest(method.toUpperCase(Locale.ROOT), path, query, content);
     }
 
-    /** Returns a copy with an additional query parameter. */
     public RawRequest query(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(query);
         more.put(name, value);
         return new RawRequest(method, path, more, body);
     }
 
-    /** Returns a copy with an additional form parameter. */
     public RawRequest form(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>();
         if (body.isPresent() && body.get() instanceof Body.Form form) {
@@ -133,9 +131,9 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
 
     private static String decode(String text, boolean isForm) {
         String decoded = URLDecoder.decode(isForm ? text : text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        boolean wasThere =
+        boolean wasInInput =
                 text.indexOf(REPLACEMENT) >= 0 || text.toUpperCase(Locale.ROOT).contains(ENCODED);
-        if (decoded.indexOf(REPLACEMENT) >= 0 && !wasThere) {
+        if (decoded.indexOf(REPLACEMENT) >= 0 && !wasInInput) {
             throw new IllegalArgumentException("not valid UTF-8: " + text);
         }
         return decoded;

@@ -71,12 +71,12 @@ public final class Relay {
         copy(remote, local);
     }
 
-    /** Leaves the source open: the opposite direction may still have a response to deliver. */
+    /** Copies one direction. Leaves {@code from} open, because a response may still have to be written to it. */
     private static void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException _) {
-            // The client sees a closed connection.
+            // The HTTP client notices the failure as a closed connection.
         }
         try {
             to.shutdownOutput();

@@ -134,14 +134,12 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return method.isRead() || GATEWAY_READS.contains(path);
     }
 
-    /** Returns a copy with an additional query parameter. */
     public Request query(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(query);
         more.put(name, value);
         return new Request(method, path, more, body);
     }
 
-    /** Returns a copy with an additional form parameter. */
     public Request form(String name, String value) {
         SortedMap<String, String> more = parameters();
         more.put(name, value);
@@ -153,7 +151,6 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return new Request(method, path, query, Optional.of(new Body.Form(parameters())));
     }
 
-    /** Returns a copy with a JSON body. */
     public Request json(String document) {
         return new Request(method, path, query, Optional.of(new Body.Json(document)));
     }

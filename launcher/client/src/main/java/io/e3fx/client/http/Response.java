@@ -24,7 +24,6 @@ import java.util.function.LongConsumer;
 public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyStream body, ClientLimits limits)
         implements AutoCloseable {
 
-    /** Decodes a successful response. */
     @FunctionalInterface
     public interface Decoder<T> {
         T decode(Response response) throws IOException;

@@ -86,7 +86,7 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
 
     @Override
     public void connectFailed(URI uri, SocketAddress address, IOException failure) {
-        // There is no other route.
+        // Nothing to do, because there is no other proxy to try.
     }
 
     @Override
@@ -108,7 +108,7 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
                 Thread.ofVirtual().name("relay").start(() -> serve(local, member));
             }
         } catch (IOException _) {
-            // The next request opens a new port, unless the proxy is closed.
+            // Forget the failed port. The next request opens a new one, unless the proxy is closed.
             synchronized (this) {
                 if (!isClosed) {
                     listeners.remove(member);
@@ -140,7 +140,7 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
                 Relay.join(local, remote);
             }
         } catch (IOException _) {
-            // The client sees a closed connection.
+            // The HTTP client notices the failure as a closed connection.
         }
     }
 

@@ -29,7 +29,7 @@ final class UrlKeyPath {
         return "/" + String.join("/", parts);
     }
 
-    /** Percent-encodes everything but slashes and what RFC 3986 calls unreserved. */
+    /** Percent-encodes all characters except slashes and the unreserved characters of RFC 3986. */
     static String encode(String path) {
         StringBuilder encoded = new StringBuilder(path.length() + 16);
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {

@@ -23,7 +23,10 @@ public interface KeyAccess {
     /** Reads what is stored under exactly this name, with its TTL. Only a v2 store can return a directory. */
     Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException;
 
-    /** Finds what the tree shows at a path. This costs a page of a listing, because keys below the path make it a directory. */
+    /**
+     * Returns the key or directory that the tree shows at a path. This reads one page of a listing, because the path is
+     * a directory if any key lies below it.
+     */
     default Optional<KeyNode> findInTree(Key path) throws EtcdException, InterruptedException {
         return list(path, Listing.NONE).node();
     }
@@ -61,7 +64,7 @@ public interface KeyAccess {
      * Applies a mutation in as few transactions as possible. Stops early if the cluster is unavailable.
      *
      * @param maxInFlight the number of concurrent writes, for a store without transactions
-     * @param isStopped checked before each request; unlike an interrupt, it leaves no outcome unknown
+     * @param isStopped checked before each request; unlike an interrupt, it lets requests in flight finish
      */
     void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener);
 

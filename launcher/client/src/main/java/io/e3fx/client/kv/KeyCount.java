@@ -8,7 +8,6 @@ package io.e3fx.client.kv;
  */
 public record KeyCount(long keys, Precision precision) {
 
-    /** How a count relates to the actual number of keys. */
     public enum Precision {
         EXACT,
         /** The count stopped at a limit, or at a directory that the user may not read. */

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 public interface KeyHistory {
 
     /**
-     * How many revisions a read covers unless the user asks for more. etcd blocks writes while it scans every revision from a
-     * watch's start revision to the current one, whatever the watched range.
+     * The number of revisions that a read covers by default. It is limited because etcd blocks writes while it scans
+     * all revisions since a watch's start, however small the watched range is.
      */
     long DEFAULT_REVISIONS = 10_000;
 

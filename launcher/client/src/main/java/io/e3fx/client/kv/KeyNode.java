@@ -7,17 +7,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a row of the key tree, an event or a write outcome refers to. Code that handles only keys uses {@link KeyEntry}.
- * Immutable.
+ * A key or a directory, as it appears in the key tree, an event or a write outcome. Code that handles only keys uses
+ * {@link KeyEntry}. Immutable.
  */
 public interface KeyNode {
 
     Key key();
 
-    /** Absent for a directory, in a delete event, and if values were not requested. */
+    /** Returns the value; empty for a directory, in a delete event, or if values were not requested. */
     Optional<Bytes> value();
 
-    /** Absent if the node does not expire. */
+    /** Returns the time of expiry; empty if the node does not expire. */
     Optional<Instant> expiration();
 
     /**
@@ -35,7 +35,6 @@ public interface KeyNode {
     /** The v3 lease ID, or 0. A key with a lease expires even if its TTL was not read. */
     long lease();
 
-    /** Returns a copy with another key. */
     KeyNode at(Key other);
 
     /** Whether the node has a lease or a TTL. */

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, entries may lack their values, TTLs and leases
- * @param after a scan by prefix skips the keys up to and including this one; empty to skip none
+ * @param after the key after which a prefix scan starts; empty to start at the beginning
  */
 public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after) {
     /** Which keys a path stands for, and how they are read. */
@@ -22,7 +22,7 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
          * compacted meanwhile, the remaining keys come from a newer one.
          */
         SUBTREE,
-        /** As {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */
+        /** The same as {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */
         ONE_REVISION,
         /** Only the keys below the path. A missing or unreadable path is not a failure. */
         BELOW,
@@ -31,16 +31,15 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
          * for the member. Requires a store with revisions.
          */
         PREFIX_IN_SMALL_PAGES,
-        /** As {@link #PREFIX_IN_SMALL_PAGES}, with the larger pages that keys without values allow. */
+        /** The same as {@link #PREFIX_IN_SMALL_PAGES}, but with larger pages, for reading keys without values. */
         NAMES
     }
 
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
     public interface Sink {
         /**
-         * Receives a key. A store with revisions reports keys in order, with one exception: a key such as {@code /a}
-         * may come after longer keys that start with it, because those keys determine whether {@code /a} is also a
-         * directory.
+         * Receives a key. In v3, keys arrive in order, except that a key such as {@code /a} may follow longer keys that
+         * start with it. The scan must see those keys to know whether {@code /a} is also a directory.
          */
         void entry(KeyEntry entry) throws EtcdException;
 

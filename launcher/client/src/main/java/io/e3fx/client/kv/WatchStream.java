@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 public interface WatchStream extends AutoCloseable {
 
-    /** Returns the response headers. The stream delivers the events after their {@code etcdIndex}. */
+    /** Returns the reply that opened the watch. The stream delivers the events after the reply's {@code etcdIndex}. */
     Reply<Watch> start();
 
     /**

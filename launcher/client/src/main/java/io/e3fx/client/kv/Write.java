@@ -49,7 +49,7 @@ public sealed interface Write {
 
     record Put(Key key, Bytes value, Ttl ttl, Guard guard) implements Write {}
 
-    /** A put with {@code ignore_value}. The key must exist. */
+    /** Changes the TTL of an existing key and keeps its value. In v3, this is a put with {@code ignore_value}. */
     record SetTtl(Key key, Ttl.Seconds ttl, Guard guard) implements Write {}
 
     /** Creates a sequential key below {@code key}, named after the next revision. */

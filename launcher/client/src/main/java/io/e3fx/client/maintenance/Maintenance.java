@@ -65,7 +65,7 @@ public interface Maintenance {
     /** The cluster's revision, by a linearizable read; absent if no quorum responds. */
     OptionalLong revision() throws EtcdException, InterruptedException;
 
-    /** Returns when the member has applied all acknowledged writes. Fails for a member that is partitioned from the leader. */
+    /** Waits until the member has applied all acknowledged writes. Fails if it is partitioned from the leader. */
     void catchUp(Endpoint member) throws EtcdException, InterruptedException;
 
     /**

@@ -41,7 +41,6 @@ import javax.net.ssl.X509TrustManager;
  */
 public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
 
-    /** Whether the server's certificate is checked. */
     public enum Check {
         ON,
         /** For testing only: anyone can impersonate the server and read the traffic. */

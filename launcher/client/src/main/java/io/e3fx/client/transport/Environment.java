@@ -11,7 +11,7 @@ public record Environment(Scheduler scheduler, Optional<Network> network) {
 
     public static final Environment SYSTEM = new Environment(Scheduler.SYSTEM, Optional.empty());
 
-    /** Reaches members without sockets. Thread-safe. */
+    /** A replacement for the real network that reaches members without sockets. Thread-safe. */
     public interface Network extends Tunnel {
         HttpChannel http();
 

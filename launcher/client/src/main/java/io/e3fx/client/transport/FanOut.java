@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
-/** Polls members concurrently, so that a round takes one timeout however many of them are unreachable. */
+/** Polls members concurrently, so that the timeouts of unreachable members do not add up. */
 public final class FanOut {
 
     /** Polls one member. Must return a result even if the member does not respond. */

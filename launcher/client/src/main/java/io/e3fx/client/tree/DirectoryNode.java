@@ -16,7 +16,7 @@ public record DirectoryNode(
         this(key, 0);
     }
 
-    /** A prefix that appeared or disappeared at this revision. */
+    /** Creates the node of a v3 prefix that appeared or disappeared at the given revision. */
     public DirectoryNode(Key key, long revision) {
         this(key, Optional.empty(), Optional.empty(), revision, 0);
     }

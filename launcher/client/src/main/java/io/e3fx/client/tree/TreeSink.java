@@ -6,7 +6,7 @@ import io.e3fx.client.kv.Scan;
 
 /** A sink that also wants the directories of a store that has them. A v3 scan reports none. */
 public interface TreeSink extends Scan.Sink {
-    /** What the v2 adapter cannot express as entries. */
+    /** A fact about a v2 store that a scan cannot report as an entry. */
     enum Omission {
         EMPTY_DIRECTORY,
         DIRECTORY_TTL,
@@ -15,11 +15,11 @@ public interface TreeSink extends Scan.Sink {
     }
 
     /**
-     * Receives a directory that v2 stores, so that a copy can keep it. A subdirectory comes before its contents, and a
-     * path of the scan after its children.
+     * Receives a v2 directory, so that a copy can recreate it. A subdirectory arrives before its contents. A directory
+     * in {@link Scan#paths} arrives after its children.
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
-    /** Reports something at a path that the entries do not convey. */
+    /** Reports that the entries at a path are incomplete, and why. */
     default void omitted(Key path, Omission omission) {}
 }

@@ -16,7 +16,6 @@ import java.util.List;
  */
 public final class AuthClient {
 
-    /** The result of {@link #putUser}. */
     public enum Put {
         CREATED,
         /** The password of an existing user was changed. */

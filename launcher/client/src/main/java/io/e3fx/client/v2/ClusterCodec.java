@@ -43,12 +43,12 @@ final class ClusterCodec {
             case String state -> throw new IllegalArgumentException("unknown state: " + state);
         };
         JsonObject leader = json.object("leaderInfo");
-        // Without a leader the ID is empty or 0.
+        // A member without a leader reports an empty leader ID or "0".
         Optional<String> leaderId = leader.get("leader", String.class).filter(id -> !id.isEmpty() && !id.equals("0"));
         return new MemberStats(json.text("id"), json.text("name"), role, startTime(json), leaderId, startTime(leader));
     }
 
-    /** Go's zero time (year 1) stands for none. */
+    /** Reads the start time. Returns empty for Go's zero time (year 1), which means that the time is not set. */
     private static Optional<Instant> startTime(JsonObject json) {
         return json.get("startTime", String.class).map(Instant::parse).filter(time -> time.getEpochSecond() > 0);
     }

@@ -110,7 +110,7 @@ public final class DirectoryWalk {
             if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
-            // '0' is the byte after the slash.
+            // The range ends at the name plus '0', because '0' is the byte after '/'.
             unreadable.add(new KeyRange(path.prefix(), path.bytes().concat(Bytes.of("0"))));
             return Optional.empty();
         }

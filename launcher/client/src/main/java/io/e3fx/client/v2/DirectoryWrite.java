@@ -10,7 +10,7 @@ import io.e3fx.client.tree.DirectoryNode;
 /** A write of a v2 directory. */
 public sealed interface DirectoryWrite extends Write.Extension {
     /** Whether a directory was not created because it already exists. */
-    static boolean isAlreadyThere(Write write, WriteOutcome outcome) {
+    static boolean alreadyExists(Write write, WriteOutcome outcome) {
         return write instanceof Create
                 && outcome instanceof WriteOutcome.Conflict conflict
                 && conflict.current().filter(DirectoryNode.class::isInstance).isPresent();

@@ -43,7 +43,7 @@ public final class ErrorCode {
     }
 
     static Optional<EtcdError> decode(Request request, Response response) throws IOException {
-        // A response to HEAD has no body.
+        // A response to HEAD has no body, so derive the error from the status.
         return request.method() == Request.Method.HEAD && response.status() == HTTP_UNAUTHORIZED
                 ? Optional.of(unauthorized())
                 : response.error(ErrorCode::withCode);

@@ -41,12 +41,12 @@ final class HttpWatchStream implements WatchStream {
         try {
             return lines.next().map(V2Response::event);
         } catch (IOException e) {
-            boolean closedHere = response.body().isClosed();
+            boolean isClosedLocally = response.body().isClosed();
             close();
             if (EndpointRotation.isInterruption(e)) {
                 throw EndpointRotation.interruption(e);
             }
-            if (closedHere) {
+            if (isClosedLocally) {
                 return Optional.empty();
             }
             throw new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);

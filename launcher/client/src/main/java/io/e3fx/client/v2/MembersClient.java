@@ -15,7 +15,6 @@ import java.util.List;
  */
 public final class MembersClient {
 
-    /** The result of a removal. */
     public enum Removal {
         REMOVED,
         /** The member had been removed already. */

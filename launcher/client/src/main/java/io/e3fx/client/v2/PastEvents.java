@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** Fetches events from a member's v2 history, one at a time. Stateless. */
 final class PastEvents {
 
-    /** How long to wait before concluding that the history has no more events. Refreshes leave gaps in its indexes. */
+    /** How long to wait before assuming that no events remain. TTL refreshes use up indexes without an event. */
     private static final Duration WAIT = Duration.ofMillis(700);
 
     private PastEvents() {}

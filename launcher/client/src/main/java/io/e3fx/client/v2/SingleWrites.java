@@ -23,8 +23,8 @@ import java.util.stream.Gatherers;
 final class SingleWrites {
 
     /**
-     * Limits how far other writes may get ahead of a stalled write. If its response is lost, its outcome must still be
-     * among the member's last 1,000 events.
+     * Limits how many writes may overtake a stalled write. If the stalled write's response is lost, its outcome is
+     * looked up in the member's history, which holds only the last 1,000 events.
      */
     private static final int MAX_WINDOW_WRITES = 250;
 
@@ -82,7 +82,7 @@ final class SingleWrites {
             listener.beforeWrite(write);
             WriteOutcome result = keys.write(write);
             listener.completed(List.of(new Mutation.Step(step.groupIndex(), write, result)));
-            if (result instanceof WriteOutcome.Applied || DirectoryWrite.isAlreadyThere(write, result)) {
+            if (result instanceof WriteOutcome.Applied || DirectoryWrite.alreadyExists(write, result)) {
                 return;
             }
         }

@@ -160,7 +160,7 @@ public final class V2Client implements ClusterClient {
         return before.map(_ -> count);
     }
 
-    /** Requests a key that is unlikely to exist, because etcd lists a directory even for HEAD. */
+    /** Sends a cheap request for a key that is unlikely to exist. A HEAD of the directory would make etcd list it. */
     private Reply<Boolean> probe(Key directory) throws EtcdException, InterruptedException {
         return exists(directory.child("_index"));
     }
@@ -364,8 +364,8 @@ public final class V2Client implements ClusterClient {
         String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
                 .value();
         if (verdict.contains("ALARM")) {
-            // Use /readyz only if an alarm is active, because it blocks when there is no leader, whereas /health
-            // responds immediately.
+            // Use /readyz only if an alarm is active. Without a leader, /readyz blocks, whereas /health responds
+            // immediately.
             Request ready = Request.get("/readyz").query("exclude", "data_corruption");
             return failover.execute(ready, status -> status == UNAVAILABLE, Response::text)
                     .value()
@@ -400,7 +400,10 @@ public final class V2Client implements ClusterClient {
         return failover.execute(request, response -> response.json(KeysCodec::response));
     }
 
-    /** A role for {@code /app/*} permits listing and watching {@code /app/}, but not {@code /app}. */
+    /**
+     * Adds a trailing slash to the connection's directory: a role for {@code /app/*} may read {@code /app/}, but not
+     * {@code /app}.
+     */
     private String requestPath(Key key) {
         String prefix = key.prefix().text();
         return prefix.equals(transport.directory()) ? prefix : key.bytes().text();

@@ -52,7 +52,7 @@ final class V2Keys implements KeyAccess {
         return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
     }
 
-    /** The API has one request for keys and directories. */
+    /** The same as {@link #findInTree}, because v2 reads keys and directories with the same request. */
     @Override
     public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
         return findInTree(key);
@@ -89,7 +89,6 @@ final class V2Keys implements KeyAccess {
         return new Counted(reply.value(), reply.etcdIndex().orElse(0));
     }
 
-    /** A v2 listing omits no values. */
     @Override
     public List<KeyEntry> readAll(List<Key> keys) {
         return List.of();
@@ -185,7 +184,7 @@ final class V2Keys implements KeyAccess {
                 return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
-            // The caller reports the write's own error.
+            // The entry could not be read, so the caller reports the write's original error.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -20,7 +20,6 @@ public final class KeyCalls {
 
     private KeyCalls() {}
 
-    /** Reads a key. */
     public static RawRequest read(Key path) {
         return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(path.bytes())));
     }

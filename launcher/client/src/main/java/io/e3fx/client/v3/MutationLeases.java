@@ -70,7 +70,7 @@ final class MutationLeases {
         }
         Long lease = granted.get(owner(write));
         if (lease == null) {
-            // Retrying is safe: if a grant's response is lost, that lease gets no keys and simply expires.
+            // Retrying is safe: a lease whose grant response was lost gets no keys and expires.
             lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
             granted.put(owner(write), lease);
             unused.add(lease);

@@ -100,7 +100,7 @@ final class MutationRun {
                 || message.contains("larger than max");
     }
 
-    /** After an interrupt, reports all remaining groups as unknown. */
+    /** Applies the mutation. If interrupted, reports the outcome of all remaining groups as unknown. */
     void run() {
         for (int index = 0; index < mutation.groups().size(); index++) {
             if (writes(index).stream().allMatch(TxnPart::isPossible)) {
@@ -131,7 +131,7 @@ final class MutationRun {
         }
     }
 
-    /** Takes groups up to the limits. A transaction must not write a key twice. */
+    /** Takes as many pending groups as fit into one transaction, which must not write any key twice. */
     private List<Integer> nextBatch() {
         List<Integer> batch = new ArrayList<>();
         List<Step> failed = new ArrayList<>();
@@ -150,7 +150,7 @@ final class MutationRun {
             }
             ops += ops(writes);
             bytes += bytes(writes);
-            // A lease's TTL runs from its grant, so limit the grants that precede one transaction.
+            // Limit the grants per transaction, because their TTLs are already running before it is sent.
             grants += writes.stream().filter(leases::needsOwnGrant).count();
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes

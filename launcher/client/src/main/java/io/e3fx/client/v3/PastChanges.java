@@ -33,11 +33,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One read of past changes from one member, with a watch that starts at an earlier revision. Confined to one thread.
+ * Reads past changes from one member, using a watch that starts at an earlier revision. Confined to one thread.
  *
  * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full,
  * or a progress notification that can be trusted. Apart from progress notifications, etcd sends nothing for a range
- * without changes. Such a read ends after a timeout and is reported as unconfirmed.
+ * without changes. A read of such a range ends after a timeout and is reported as unconfirmed.
  */
 final class PastChanges {
 
@@ -120,9 +120,9 @@ final class PastChanges {
         OptionalLong last = lastChange(range);
         boolean requestsProgress = last.isEmpty() && RangeWatch.hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
-            // Start one revision early, to detect a compaction at the first wanted revision, which would have dropped
-            // its deletions and previous values. After a full batch, the overlap also guarantees that the new watch
-            // gets a response.
+            // Start one revision early, to detect a compaction at the first wanted revision. Such a compaction drops
+            // that revision's deletions and previous values. The overlap also guarantees that a watch opened after a
+            // full batch gets a response.
             long start = seen;
             try (RangeWatch stream = RangeWatch.open(calls, List.of(range), place, start)) {
                 follow(stream, range, last, requestsProgress, isWanted);

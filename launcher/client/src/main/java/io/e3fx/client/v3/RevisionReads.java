@@ -130,7 +130,7 @@ final class RevisionReads {
     private Map<ByteString, KeyValue> read(List<ByteRange> ranges, long at) throws EtcdException, InterruptedException {
         Map<ByteString, KeyValue> found = new HashMap<>();
         AtomicLong valueBytes = new AtomicLong();
-        // Revision 1 is the empty store, and has no predecessor.
+        // Read at revision 1 (the empty store) or later, because 0 would mean the current revision.
         new RangeScan(calls.at(Math.max(1, at)), retries.awaiting())
                 .readPages(ranges, PageCursor.Paging.BOUNDED, true, (page, _) -> {
                     for (KeyValue pair : page.getKvsList()) {

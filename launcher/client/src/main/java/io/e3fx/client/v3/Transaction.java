@@ -102,7 +102,7 @@ final class Transaction {
                 return modRevision == 0 || modRevision > after;
             });
         }
-        // A key that is absent at two revisions may have existed in between.
+        // Check every revision: a binary search could miss a key that was created and deleted again.
         for (long from = after + 1; from <= newest; from += MutationRun.DEFAULT_MAX_TXN_OPS) {
             long to = Math.min(newest, from + MutationRun.DEFAULT_MAX_TXN_OPS - 1);
             List<RangeRequest> requests = LongStream.rangeClosed(from, to)

@@ -79,7 +79,7 @@ final class V3AccountAccess implements AccountAccess {
         return ReadableKeys.writable(calls);
     }
 
-    /** Every user may read their own account and roles. */
+    /** Reads the current user's account and roles, which needs no special permission. */
     private Accounts own() throws EtcdException, InterruptedException {
         if (calls.credentials().isEmpty()) {
             return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
@@ -89,8 +89,8 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     /**
-     * Detects whether authentication is enabled from the error for an empty login, which works for every caller and
-     * etcd version.
+     * Attempts an empty login, whose error shows whether authentication is enabled. This works for every user and etcd
+     * version.
      */
     private boolean isAuthEnabled() throws EtcdException, InterruptedException {
         try {

@@ -225,7 +225,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .toList());
     }
 
-    /** etcd's gRPC proxy advertises an address without a scheme. */
+    /** Parses URLs, and adds a scheme where it is missing, as in the address that etcd's gRPC proxy advertises. */
     private static List<URI> urls(List<String> texts, Endpoint contacted) {
         return texts.stream()
                 .map(text -> text.contains("://") ? text : contacted.uri().getScheme() + "://" + text)

@@ -54,7 +54,7 @@ final class V3Keys implements KeyAccess, Revisions {
 
     private final Retries retries;
 
-    /** See {@link V3Client#keys(Key, Runnable)}. */
+    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(Key, Runnable)}. */
     private final Optional<Key> top;
 
     private final Runnable permissionsChanged;
@@ -302,7 +302,7 @@ final class V3Keys implements KeyAccess, Revisions {
         try {
             return node instanceof KeyEntry entry ? expirations.withTtl(entry) : node;
         } catch (EtcdException _) {
-            // The write was applied anyway.
+            // Omit the TTL rather than fail, because the write itself was applied.
             return node;
         }
     }

@@ -67,7 +67,7 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
-        // Since 3.7, etcd omits the lease from keys-only responses.
+        // Do not set keys_only: since 3.7, etcd omits the lease from such responses.
         long id = calls
                 .call(
                         V3Method.RANGE,

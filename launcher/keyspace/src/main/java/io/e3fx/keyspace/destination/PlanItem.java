@@ -16,13 +16,12 @@ import java.util.Set;
  */
 public record PlanItem<S extends KeyNode>(
         S source, Key target, TargetState place, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
-    /** The current state of a target. */
     public enum TargetState {
         /** The target does not exist. */
         FREE,
         /** An existing directory, into which the source directory is merged. */
         MERGED,
-        /** A key with the same value, and with the same lease or no TTL: there is nothing to copy. */
+        /** The target has the source's value, and either the same lease or no TTL, so there is nothing to copy. */
         SAME,
         /** An existing key; the user decides whether to overwrite it. */
         TAKEN,

@@ -27,7 +27,7 @@ final class CsvFile {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
 
-    /** If the header row has a space after each separator, such a space is not part of a cell. */
+    /** The cell separators. A space after a comma or semicolon is part of the separator if the header row has one. */
     private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
 
     /** Matches a formula, including one that is already escaped with leading apostrophes. */
@@ -154,7 +154,7 @@ final class CsvFile {
                 return Optional.of(Duration.ofSeconds(seconds));
             }
         } catch (ArithmeticException | NumberFormatException _) {
-            // Reported below.
+            // The invalid TTL is reported below.
         }
         throw new InvalidFileException(Fault.TTL, row.line(), cell);
     }
@@ -166,8 +166,8 @@ final class CsvFile {
         }
 
         /**
-         * Whether quotes mark the cell as a key even if it is blank. Our export writes a quoted empty name for the key
-         * that equals the prefix. If every cell of the row is quoted, an empty cell is not a key.
+         * Whether the cell is quoted, and so names a key even if it is blank. Our export writes {@code ""} for the key
+         * that equals the prefix. An empty cell does not count if the row quotes all of its cells.
          */
         boolean isQuotedKey(int column) {
             return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());

@@ -26,12 +26,10 @@ public enum FileFormat {
         return extension;
     }
 
-    /** Whether the format preserves TTLs. */
     boolean supportsTtl() {
         return this == CSV;
     }
 
-    /** Whether the format supports binary values. */
     boolean supportsBinary() {
         return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
     }

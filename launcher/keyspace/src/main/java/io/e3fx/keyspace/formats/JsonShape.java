@@ -7,9 +7,9 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The kind of a JSON document, detected from its whole structure. Our nested and flat exports contain only objects and
- * strings, and every other kind requires an array, a number or a boolean. The exception is an empty response of the JSON
- * gateway, which has only strings and is recognized by its complete header.
+ * The kind of a JSON document, detected from its whole structure. Our nested and flat exports cannot be mistaken for
+ * another kind: they contain only objects and strings, whereas the others have an array, a number or a boolean. The
+ * exception is an empty response of the JSON gateway, which has only strings and is recognized by its complete header.
  */
 enum JsonShape {
     /** An object whose names are keys. */

@@ -75,7 +75,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        // Relative names cannot express the key that has the directory's own name.
+        // A file with relative names cannot contain the key that has the same name as the directory.
         return key -> losses.names().containsKey(Loss.PARTIAL)
                 || (contents.naming() == FileContents.Naming.RELATIVE
                         && key.bytes().equals(top.bytes()))

@@ -31,8 +31,8 @@ public enum Loss {
     /** Git or Finder metadata is skipped. */
     METADATA,
     /**
-     * The file contains only part of a range. For this kind of loss, the count is the number of keys in the whole
-     * range, and the single "name" holds the number of keys in the file.
+     * The file contains only part of a range. In {@link Losses}, the count is the number of keys in the whole range,
+     * and the only name is the number of keys in the file.
      */
     PARTIAL
 }

@@ -16,7 +16,6 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
 
     public static final int MAX_NAMES = 10;
 
-    /** Nothing is lost. */
     public static final Losses NONE = new Losses(Map.of(), Map.of());
 
     public Losses {

@@ -69,7 +69,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         file = target;
         buffer.sort(ORDER);
         runs.add(new Run(target.getFilePointer(), buffer.size()));
-        // Closing this stream would close the file.
+        // Do not close this stream, because that would close the file.
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(target.getFD())));
         for (Item item : buffer) {
             write(out, item.order());

@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 final class UniqueNames implements AutoCloseable {
 
-    /** Limits the output size: the suffixes of n colliding keys take n * n / 2 bytes in total. */
+    /** Limits the output size, which grows quadratically with the number of names that collide. */
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
     /**

@@ -19,7 +19,7 @@ public final class UserFiles {
     public static final int MAX_BYTES = 2 * Formats.MAX_CHARACTERS;
 
     /** Characters that some operating systems forbid in file names. */
-    private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
+    private static final String ILLEGAL_CHARACTERS = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
 
     /** The start of a name that Windows treats as a device, with or without an extension. */
     private static final String DEVICE =
@@ -29,7 +29,7 @@ public final class UserFiles {
 
     /** Converts a name to a file name that is valid on every operating system. */
     public static String fileName(String called) {
-        String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
+        String name = called.replaceAll(ILLEGAL_CHARACTERS, "_").replaceFirst(DEVICE, "$1_");
         if (isMetadata(name)) {
             // A folder import would skip a file with this name as metadata.
             return name + "_";

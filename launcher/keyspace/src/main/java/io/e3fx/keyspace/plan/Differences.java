@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  * The differences between a source and a destination. Immutable.
  *
  * @param plan copies the source to the destination
- * @param onlyHere keys that exist only at the destination; empty unless requested
+ * @param onlyInTarget keys that exist only at the destination; empty unless requested
  * @param uncertain keys that were not found at the source, but may be in a part that was not read
  * @param losses the parts of a file that cannot be imported
  */
-public record Differences(Plan plan, List<KeyEntry> onlyHere, List<KeyEntry> uncertain, Losses losses) {
+public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry> uncertain, Losses losses) {
     public Differences {
-        onlyHere = List.copyOf(onlyHere);
+        onlyInTarget = List.copyOf(onlyInTarget);
         uncertain = List.copyOf(uncertain);
     }
 
@@ -34,7 +34,7 @@ public record Differences(Plan plan, List<KeyEntry> onlyHere, List<KeyEntry> unc
     /** Returns one difference per key, sorted by key. */
     public List<KeyDifference> list() {
         Stream<KeyDifference> planned = plan.puts().stream().map(Differences::difference);
-        Stream<KeyDifference> onlyAtTarget = onlyHere.stream()
+        Stream<KeyDifference> onlyAtTarget = onlyInTarget.stream()
                 .map(node -> new KeyDifference(
                         node.key(), Kind.ONLY_IN_TARGET, Optional.of(node), Optional.empty(), Optional.empty()));
         Stream<KeyDifference> undecided = uncertain.stream()
@@ -65,6 +65,6 @@ public record Differences(Plan plan, List<KeyEntry> onlyHere, List<KeyEntry> unc
     public Plan runFor(Set<Key> keys) {
         return plan.only(
                 keys,
-                onlyHere.stream().filter(node -> keys.contains(node.key())).toList());
+                onlyInTarget.stream().filter(node -> keys.contains(node.key())).toList());
     }
 }

@@ -123,8 +123,8 @@ public record Plan(
     }
 
     /**
-     * Returns the destination's keys that do not appear in the plan, either as a target or as a key that blocks a
-     * directory.
+     * Returns the destination's keys that the plan does not mention. A key is mentioned if it is the target of a put,
+     * or if it occupies the path of a planned directory.
      */
     List<KeyEntry> unlisted(Subtree destination) {
         Set<Bytes> listed = Stream.concat(
@@ -223,7 +223,9 @@ public record Plan(
                 .toList();
     }
 
-    /** Whether the plan has one item with no prefix above it, no conflict and no warning, and so needs no preview. */
+    /**
+     * Whether the plan needs no preview: it writes one item to a free target, copies no subtree, and has no warning.
+     */
     public boolean isPlain() {
         return targets.items().count() == 1
                 && (puts().isEmpty()

@@ -88,7 +88,7 @@ public final class PlanRun implements Job {
                         item -> vacated.contains(item.target().bytes())
                                 ? item.target().bytes().size()
                                 : 0)
-                // Remaining TTLs are computed only once, so write the keys with the shortest TTL first.
+                // Write the keys that expire soonest first, because remaining TTLs are computed only once.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
@@ -193,7 +193,7 @@ public final class PlanRun implements Job {
                     counts.put(delete.key(), destination.count(delete.key(), _ -> checkRunning(task)));
                 }
             } catch (EtcdException | CancellationException _) {
-                // The report then counts the prefix as one directory.
+                // Without a key count, the report lists the prefix as one directory.
             } catch (InterruptedException _) {
                 interrupted(task);
             }
@@ -238,7 +238,7 @@ public final class PlanRun implements Job {
                             ? new TaskFailure.Changed(path, Optional.empty(), Optional.empty())
                             : new TaskFailure.Failed(path, failure));
         } catch (CancellationException _) {
-            // The report says why the task has ended.
+            // The task was stopped or cancelled, which its report already shows.
         } catch (InterruptedException _) {
             interrupted(task);
         }

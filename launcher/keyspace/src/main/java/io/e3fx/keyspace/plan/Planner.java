@@ -64,8 +64,8 @@ public final class Planner {
     }
 
     /**
-     * Whether a read failed because its path does not exist. "Not found" does not prove this for a name with
-     * replacement characters, which may stand for an existing non-UTF-8 name.
+     * Whether a read failed because its path does not exist. Returns false if the name contains U+FFFD, because the key
+     * may exist under its original name, which is not valid UTF-8.
      */
     public static boolean isMissing(EtcdException failure) {
         return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));
@@ -213,7 +213,9 @@ public final class Planner {
         return new Differences(plan(source, transfer, _ -> {}), Losses.NONE);
     }
 
-    /** {@code mayOmit} tests whether a destination key may exist at the source although it was not listed. */
+    /**
+     * Compares the wanted keys with this keyspace. {@code mayOmit} matches keys that {@code wanted} may have missed.
+     */
     private Differences compare(Transfer transfer, Subtree wanted, Predicate<Key> mayOmit, Losses losses, Scope scope)
             throws EtcdException, InterruptedException {
         Plan plan = plan(transfer, new WantedEntries(List.of(wanted), List.of()));

@@ -22,7 +22,7 @@ public final class TtlRequests {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    /** Each path costs a round trip while the user waits for a dialog, and a search can select 10,000 keys. */
+    /** Limits the reads made before a dialog opens. Each path costs a round trip, and 10,000 may be selected. */
     static final int MAX_PROBED_PATHS = 50;
 
     private TtlRequests() {}
@@ -42,7 +42,6 @@ public final class TtlRequests {
         return withTtl(node, new Ttl.OnLease(lease));
     }
 
-    /** Removes the TTL. */
     public static Write remove(KeyNode node) {
         return withTtl(node, Ttl.NONE);
     }

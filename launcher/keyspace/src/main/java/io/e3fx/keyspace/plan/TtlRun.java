@@ -34,7 +34,6 @@ public final class TtlRun implements Job {
         /** Extends the remaining TTL. Keys without a TTL are skipped. */
         record Extend(Duration more) implements Change {}
 
-        /** Removes the TTL. */
         record Remove() implements Change {}
     }
 
@@ -88,7 +87,7 @@ public final class TtlRun implements Job {
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
-        // A task that was cancelled while reading has not registered all its steps.
+        // Fewer steps than paths means that the task was cancelled while it was still reading.
         boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),

@@ -3,7 +3,6 @@ package io.e3fx.keyspace.syntax;
 /** Validates and reformats values of one format. Implementations are stateless. */
 interface FormatRules {
 
-    /** Validates the value's syntax. */
     FormatCheck check(String value);
 
     /** Pretty-prints the value, which must be valid. */

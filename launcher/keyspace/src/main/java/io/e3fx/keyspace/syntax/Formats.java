@@ -24,7 +24,6 @@ public final class Formats {
         return rules(format).isPresent();
     }
 
-    /** Validates the value's syntax. */
     public static FormatCheck check(Format format, String value) {
         if (value.length() > MAX_CHARACTERS) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);

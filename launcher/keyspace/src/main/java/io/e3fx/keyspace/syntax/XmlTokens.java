@@ -23,7 +23,7 @@ final class XmlTokens {
         return tokens.found();
     }
 
-    /** Limits the lookahead, so that a stray ampersand does not cause a scan of the whole text. */
+    /** Tokenizes an entity. The lookahead is limited, so a stray ampersand cannot cause a scan of the whole text. */
     private static void entity(Tokens tokens) {
         int end = tokens.at();
         int limit = Math.min(tokens.length(), end + MAX_ENTITY_LENGTH);

@@ -273,8 +273,8 @@ final class Yaml implements FormatRules {
     }
 
     /**
-     * Removes the line break that this parser, unlike others, appends to a block scalar when the input ends without
-     * one. That is the only case in which a block scalar ends at a column other than 0.
+     * Removes the extra line break that this parser appends to a block scalar if the input has no final newline. Other
+     * parsers add none. Such a scalar is recognized by ending at a column other than 0.
      */
     private static Event normalize(Event event) {
         if (!(event instanceof ScalarEvent scalar)) {

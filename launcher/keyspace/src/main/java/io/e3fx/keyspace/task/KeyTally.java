@@ -82,7 +82,6 @@ public record KeyTally(Map<Effect, Integer> counts) {
         return new KeyTally(sum);
     }
 
-    /** How many keys have this effect. */
     public int count(Effect effect) {
         return counts.getOrDefault(effect, 0);
     }

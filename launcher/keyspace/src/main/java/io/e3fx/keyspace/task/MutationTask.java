@@ -110,7 +110,6 @@ public final class MutationTask {
         isStopped |= failure.isFatal();
     }
 
-    /** Counts a step as done. */
     public void done() {
         count(1, 0);
     }

@@ -31,7 +31,6 @@ public sealed interface TaskFailure {
      * @param cause the key itself, or the ancestor that blocks it
      */
     record Blocked(Key key, Reason reason, Key cause) implements TaskFailure {
-        /** Why a key is excluded. */
         public enum Reason {
             /** v2: a key exists where a directory is needed. */
             KEY,

@@ -10,7 +10,7 @@ public enum UndoRejection {
     OTHER_KIND,
     /** The key would have expired by now. */
     EXPIRED,
-    /** The key holds a moved value that could not be written to the other path. */
+    /** The key holds the only copy of a moved value, because the value could not be written to the other path. */
     ONLY_COPY,
     /** The request was sent, but no response arrived. */
     OUTCOME_UNKNOWN

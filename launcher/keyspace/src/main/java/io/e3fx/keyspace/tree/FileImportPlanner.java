@@ -48,7 +48,7 @@ public final class FileImportPlanner {
             if (name != null && !files.containsValue(file)) {
                 Key key = Key.ROOT.child(name.toString());
                 if (files.containsKey(key)) {
-                    // Keep both sources, so that the transfer is rejected with SAME_NAME.
+                    // Two files have the same name. Keep both, so that the transfer is rejected with SAME_NAME.
                     key = Key.ROOT
                             .child(String.valueOf(file.toAbsolutePath().getParent()))
                             .child(name.toString());

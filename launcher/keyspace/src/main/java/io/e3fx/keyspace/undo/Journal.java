@@ -11,8 +11,8 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * The changes of a session, oldest first, with their undo state. Undo restores an old value at a new revision; the
- * journal records that revision so that it can guard the undo of the preceding change. Immutable.
+ * The changes of a session, oldest first, with their undo state. An undo writes the old value at a new revision. The
+ * journal records that revision, because the next undo of the same key uses it as its guard. Immutable.
  */
 public final class Journal {
 

@@ -48,7 +48,7 @@ public final class JournaledKeys implements KeyAccess {
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
 
-    /** etcd's default of {@code --max-txn-ops}: a larger group could not be undone. */
+    /** The default of etcd's {@code --max-txn-ops}. A larger group could not be undone in one transaction. */
     private static final int MAX_GROUP_SIZE = 128;
 
     private static final long UNRECORDED = 0;
@@ -242,8 +242,8 @@ public final class JournaledKeys implements KeyAccess {
 
     private void recordV2(Event event) {
         own.note(event, TaskLabel.Activity.REQUEST);
-        // The event does not show whether this was a TTL refresh, which watches miss, so always report it. A duplicate
-        // is harmless.
+        // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
+        // harmless.
         silent.accept(event);
         Change change = Change.of(event, clock.instant());
         recordRequest(List.of(
@@ -329,11 +329,11 @@ public final class JournaledKeys implements KeyAccess {
                     noteOwn(step.write(), event);
                 }
                 if (entry.number() != UNRECORDED) {
-                    boolean isAlone =
+                    boolean isUngrouped =
                             mutation.groups().get(step.groupIndex()).writes().size() == 1;
                     items.addAll(items(
                             changesOf(step.write(), step.outcome()),
-                            isAlone ? Item.NO_GROUP : firstGroup + step.groupIndex()));
+                            isUngrouped ? Item.NO_GROUP : firstGroup + step.groupIndex()));
                 }
             }
             record(entry.number(), entry.label(), items);

@@ -14,8 +14,8 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /**
-     * Equals the maximum number of keys that one copy or delete may write. An editor draft is notified of a change long
-     * before the record of that change is evicted.
+     * The number of writes remembered, which is the most that one copy or delete can make. The editor looks up a change
+     * long before it is evicted.
      */
     static final int MAX_ENTRIES = 10_000;
 

@@ -70,7 +70,7 @@ sealed interface UndoRequest {
     }
 
     /**
-     * A v3 key keeps its lease, which may have been renewed, so the recorded TTL does not show whether it has expired.
+     * Restores the value and keeps the lease. An elapsed TTL is no obstacle, because the lease may have been renewed.
      */
     private static UndoRequest keepTtl(KeyNode from, KeyNode to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();

@@ -81,7 +81,7 @@ public final class UndoRun implements Job {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
         Collection<List<Integer>> groups = groups(entry, direction);
-        // If a key is written twice, the guard of the second write depends on the result of the first.
+        // Start a new round when a key repeats, because its next guard depends on the previous write's result.
         List<List<Integer>> round = new ArrayList<>();
         Set<Bytes> written = new HashSet<>();
         for (List<Integer> group : groups) {
@@ -107,7 +107,7 @@ public final class UndoRun implements Job {
         return report;
     }
 
-    /** The indexes of the items by group; for undo the last change is first. */
+    /** Returns the item indexes of each group. For an undo, the newest change comes first. */
     private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
         List<Integer> items = IntStream.range(0, entry.items().size())
                 .filter(item -> isPending(entry.items().get(item), direction))

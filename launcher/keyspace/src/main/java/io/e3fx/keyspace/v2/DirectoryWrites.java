@@ -30,7 +30,7 @@ public final class DirectoryWrites {
         return path(node).map(path -> new Write.SetTtl(path, ttl, Guard.NONE));
     }
 
-    /** The write succeeds only if the directory is empty. */
+    /** Returns the write that deletes a directory. It succeeds only if the directory is empty. */
     public static Optional<Write> delete(KeyNode node) {
         return path(node).map(DirectoryWrite.Delete::new);
     }

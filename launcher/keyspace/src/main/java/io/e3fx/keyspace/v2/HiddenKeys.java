@@ -4,7 +4,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.v2.V2Names;
 
-/** What the v2 API omits from listings and watches. */
+/** Identifies the hidden keys, which the v2 API omits from listings and watches. */
 public final class HiddenKeys {
 
     private HiddenKeys() {}

@@ -6,7 +6,10 @@ import io.e3fx.client.tree.DirectoryNode;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Identifies one state of an entry. A v2 directory keeps its index when updated, so its expiration is used instead. */
+/**
+ * Identifies one state of a key by its mod revision. A v2 directory is identified by its expiration instead, because an
+ * update does not change its index.
+ */
 public record NodeVersion(Bytes key, long modRevision, Optional<Instant> expiration) {
     public static NodeVersion of(KeyNode node) {
         return node instanceof DirectoryNode

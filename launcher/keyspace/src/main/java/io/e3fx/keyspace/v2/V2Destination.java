@@ -148,7 +148,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
     /** Tolerates a directory that already exists, because another client may have created it after planning. */
     @Override
     public Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
-        return DirectoryWrite.isAlreadyThere(failed.write(), failed.outcome())
+        return DirectoryWrite.alreadyExists(failed.write(), failed.outcome())
                 ? Optional.empty()
                 : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
     }

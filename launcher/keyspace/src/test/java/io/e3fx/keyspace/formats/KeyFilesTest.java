@@ -375,7 +375,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void doesNotDetectFormatFromFieldNamesOnly() throws Exception {
+    void readsJsonWithEtcdLikeFieldNamesAsOrdinaryKeys() throws Exception {
         FileContents read = read("own-kvs.json", "{\"name\":\"shop\",\"kvs\":[],\"port\":80}");
         assertThat(read.entries()).containsExactly(new FileEntry("name", "shop"), new FileEntry("port", "80"));
         assertThat(read.losses().names()).isEqualTo(Map.of(Loss.LIST, List.of("kvs")));

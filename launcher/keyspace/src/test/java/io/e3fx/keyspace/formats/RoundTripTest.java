@@ -210,7 +210,7 @@ class RoundTripTest {
             List<FileEntry> entries = entries(seed);
             Export export = Exports.of(entries, FileFormat.FOLDER, separator(seed));
             FileContents fitted = Exports.contents(export);
-            // An empty part would make the path absolute.
+            // An empty first segment would make the file's path absolute.
             assertThat(fitted.entries())
                     .as("seed %d", seed)
                     .allSatisfy(entry -> assertThat(entry.name()

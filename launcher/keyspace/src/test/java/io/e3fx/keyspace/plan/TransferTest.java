@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
     @Test
-    void keepsNamesAndCollapsesNestedSources() {
+    void transferIntoDirectoryKeepsNamesAndOmitsNestedSources() {
         assertThat(Transfer.into(Kind.MOVE, List.of(Key.of("/a/b"), Key.of("/a/b/c"), Key.of("/d")), Key.of("/t"), '/')
                         .routes())
                 .containsExactly(new Route(Key.of("/a/b"), Key.of("/t/b")), new Route(Key.of("/d"), Key.of("/t/d")));

@@ -19,11 +19,11 @@ public final class PageCursor {
      * far larger than earlier ones.
      */
     public enum Paging {
-        /** Few requests. The first page is small, so that its keys arrive quickly. */
+        /** Large pages, for few requests. Only the first page is small, so that its keys arrive quickly. */
         LARGE(100, 5_000, 8),
-        /** More requests, each of them cheap for the member. */
+        /** Small pages, so that each request is cheap for the member. */
         SMALL(16, 1_000, 4),
-        /** The windows of {@link #SMALL}, for keys without values. */
+        /** Large pages of keys without values. The requested range is narrowed as for {@link #SMALL}. */
         NAMES(500, 10_000, 8),
         /**
          * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never
@@ -120,8 +120,8 @@ public final class PageCursor {
     }
 
     /**
-     * Whether requests may be narrowed to a window. With large pages, the page size must have stopped growing and no
-     * window may be active yet.
+     * Whether requests may be narrowed to a {@link #window}. For {@link Paging#LARGE}, this requires that the page size
+     * has stopped growing and that the range is not narrowed already.
      */
     private boolean mayNarrow(long lastPageKeys) {
         ByteRange range = ranges.getFirst();

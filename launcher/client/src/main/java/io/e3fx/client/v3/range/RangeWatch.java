@@ -98,19 +98,19 @@ public final class RangeWatch implements AutoCloseable {
         } catch (GrpcException rejection) {
             close();
             if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
-                // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
-                // response again.
+                // The events exceed gRPC's 2 GiB limit, and a resumed watch would fail in the same way. Report
+                // COMPACTED, so that the caller reloads instead.
                 throw GrpcErrors.rejected(
                         Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
             }
             throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
         } catch (IOException e) {
-            boolean isClosedHere = opened.response().isClosed();
+            boolean isClosedLocally = opened.response().isClosed();
             close();
             if (e instanceof InterruptedIOException || Thread.currentThread().isInterrupted()) {
                 throw EndpointRotation.interruption(e);
             }
-            if (isClosedHere) {
+            if (isClosedLocally) {
                 return Optional.empty();
             }
             throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);

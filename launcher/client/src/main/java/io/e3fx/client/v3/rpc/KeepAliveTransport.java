@@ -25,7 +25,7 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
     private final Duration idleTimeout;
 
-    /** etcd closes connections that ping more often than every 5 s, so the timeout should be at least 15 s. */
+    /** Creates the transport. Use a timeout of at least 15 s, because etcd allows only one PING every 5 s. */
     KeepAliveTransport(HTTP2Client client, Duration idleTimeout) {
         super(client);
         this.idleTimeout = idleTimeout;
@@ -57,7 +57,7 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
             getHttpClient().getScheduler().schedule(this, idleTimeout.dividedBy(SILENT_INTERVALS));
         }
 
-        /** A request such as Defragment has a longer timeout of its own, because the server may stall. */
+        /** Whether a pending request has an extended timeout, as Defragment does because it may stall the server. */
         private boolean hasLongRunningRequest() {
             return session.getStreams().stream().anyMatch(stream -> stream.getIdleTimeout() > idleTimeout.toMillis());
         }

@@ -54,9 +54,9 @@ final class Login {
     }
 
     /**
-     * Logs in again after a request timed out. A token contains a Raft index, and a cluster that was restored from an
-     * older snapshot waits for that index instead of rejecting the token. The old token is kept if the login fails, for
-     * example without a quorum.
+     * Logs in again after a request timed out. The token may be the cause: it contains a Raft index, and a cluster that
+     * was restored from an older snapshot waits for that index instead of rejecting the token. The old token is kept if
+     * the login fails, for example without a quorum.
      */
     void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
         lock.lockInterruptibly();
@@ -97,7 +97,7 @@ final class Login {
         }
     }
 
-    /** Tokens become invalid when they expire and when users or roles change. */
+    /** Whether the error means that the token is invalid, because it has expired or users or roles have changed. */
     boolean isOutdated(GrpcException error) {
         return user.isPresent()
                 && (error.status() == GrpcException.UNAUTHENTICATED

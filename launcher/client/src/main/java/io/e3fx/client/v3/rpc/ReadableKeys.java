@@ -26,7 +26,8 @@ public final class ReadableKeys {
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
     /**
-     * The result of the last {@link #refresh}. Kept separately because a new login silently replaces {@link #readable}.
+     * The ranges that the next {@link #refresh} compares with. {@link #readable} cannot serve for that, because a new
+     * login replaces it.
      */
     private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
 

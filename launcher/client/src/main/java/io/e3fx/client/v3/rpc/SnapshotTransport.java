@@ -82,7 +82,7 @@ public final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // each request has one type of response
+    @SuppressWarnings("unchecked") // The request's type determines the response's type.
     public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         if (Thread.interrupted()) {
@@ -231,7 +231,7 @@ public final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the method is checked
+    @SuppressWarnings("unchecked") // Only the Watch method reaches the cast.
     public <A extends Message> Responses<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException {
@@ -255,7 +255,7 @@ public final class SnapshotTransport implements V3Transport {
         return new SnapshotTransport(this, Math.min(maxBytes, maxReplyBytes));
     }
 
-    /** The file belongs to the caller. */
+    /** Does nothing, because the caller owns the snapshot file. */
     @Override
     public void close() {}
 }

@@ -79,7 +79,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                         response(info.revision()).setWatchId(PROGRESS_WATCH_ID).build());
     }
 
-    /** Returns the next batch of events. The batch completes all events up to the revision in its header. */
+    /** Returns the next batch, which contains all remaining events up to the revision in its header. */
     private WatchResponse events() throws IOException {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         long revision = 0;

@@ -152,7 +152,7 @@ public final class V3Calls {
         });
     }
 
-    /** A transaction is serializable if all its ranges are. */
+    /** Makes a read serializable. For a transaction, this requires marking each of its ranges. */
     private static Message serializable(Message request) {
         if (request instanceof TxnRequest txn) {
             TxnRequest.Builder ranges = txn.toBuilder();
@@ -246,7 +246,7 @@ public final class V3Calls {
                 positive(header.getRevision()),
                 OptionalLong.empty(),
                 positive(header.getRaftTerm()),
-                // Not every response has a header.
+                // The cluster ID is 0 if the response has no header.
                 Optional.of(header.getClusterId()).filter(id -> id != 0).map(Long::toHexString),
                 endpoint);
     }
@@ -312,7 +312,7 @@ public final class V3Calls {
 
     /** Reads the user's permissions again and returns whether the readable keys have changed. */
     public boolean refreshPermissions() throws EtcdException, InterruptedException {
-        // Reading a user or a role requires a quorum.
+        // Serializable calls must work without a quorum, but reading a user or a role requires one.
         return !isSerializable && readableKeys.refresh(this);
     }
 

@@ -14,7 +14,7 @@ public interface V3Transport extends AutoCloseable {
         /** Waits for the next message, on one thread at a time; absent at the end. */
         Optional<A> next() throws IOException, GrpcException;
 
-        /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
+        /** Sends another message on a bidirectional stream, from any thread. If that fails, {@link #next} throws. */
         void send(Message message);
 
         boolean isClosed();

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Splits a large watch response into fragments while it is received, so that the response size limit applies to
- * one event at a time. We do not ask etcd for fragments: its CPU time is quadratic in the number of events per fragment.
- * Confined to one thread.
+ * Splits a large watch response into fragments while it is received, so that the response size limit applies to one
+ * event at a time. etcd's own fragmentation is not used, because its CPU time is quadratic in the number of events per
+ * fragment. Confined to one thread.
  */
 final class WatchFragments {
 

@@ -117,7 +117,7 @@ public final class ChangeStream implements WatchStream {
         return true;
     }
 
-    /** Without a progress notification, a range without changes looks the same as a watcher that lags. */
+    /** Waits for a response. Fails on timeout, because silence can mean a lagging watch as well as no changes. */
     private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
         for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
             if (requestsProgress) {

@@ -57,7 +57,7 @@ public final class DirectoryRead {
     private final Listing listing;
     private final Set<Key> directories;
 
-    /** Keys that may also be directories, depending on the keys that follow. */
+    /** Keys that have not been emitted yet, because a later key may show that they are also directories. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     /** Keys whose values are yet to be read. */
@@ -130,7 +130,7 @@ public final class DirectoryRead {
         return TreeNodes.withTtl(path, pair, new KeyExpirations(calls));
     }
 
-    /** A range of a directory's keys whose child names all follow the same prefix. */
+    /** A range of a directory's keys, and the prefix that precedes the child's name in each of them. */
     private record Part(ByteRange range, ByteString prefix) {
         /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
         static List<Part> of(Key directory, ByteString separator) {
@@ -175,7 +175,7 @@ public final class DirectoryRead {
                     limit < MAX_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
             limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, MAX_PAGE);
             if (endsInSubdirectory && !isWorthSkipping) {
-                // Large pages must not carry the values of subdirectories.
+                // Stop requesting values: larger pages would carry the unwanted values of subdirectories.
                 hasValuesInPages = false;
             }
             unread = page.getCount() - page.getKvsCount();
@@ -233,7 +233,7 @@ public final class DirectoryRead {
         return -1;
     }
 
-    /** Emits the undecided keys that, given the next child's name, cannot be directories. */
+    /** Emits the undecided keys that are not a prefix of {@code next}, and so cannot be directories. */
     private void found(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
             key(undecided.pop());
@@ -241,7 +241,7 @@ public final class DirectoryRead {
     }
 
     private void directory(ByteString name) {
-        // A user's permissions may split a subdirectory into several ranges.
+        // Skip a repeated subdirectory, which occurs if the user's permissions split it into several ranges.
         if (name.equals(lastDirectory)) {
             return;
         }

@@ -25,7 +25,7 @@ public final class PathRead {
     private final boolean wantsValues;
     private final Scan.Sink sink;
 
-    /** Keys that may still turn out to have keys below them. Each is a prefix of the one pushed after it. */
+    /** Keys that may turn out to be directories too. Each key on this stack is a prefix of the key above it. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private boolean hasKeysBelow;

@@ -13,6 +13,7 @@ import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
@@ -216,6 +217,12 @@ public abstract class RequestDialog {
         action.setDisable(false);
         problem.setText(message);
         Nodes.show(problem, !message.isEmpty());
+        if (problem.isVisible() && dialog.getDialogPane().getContent() instanceof ScrollPane scroll) {
+            // On a short screen, the message may lie below the visible part.
+            scroll.applyCss();
+            scroll.layout();
+            scroll.setVvalue(scroll.getVmax());
+        }
     }
 
     /** Validates the input and sends the request, then closes the dialog or shows an error. */

@@ -167,6 +167,7 @@ class AppLocalClusterIT {
                 () -> driver.showsPartly("etcd2 exited unexpectedly: ")
                         && driver.showsPartly(data.resolve("etcd2.log").toString()));
 
+        driver.await("the other members are ready", START, () -> driver.isUsable("#wipe-etcd2"));
         driver.click("#wipe-etcd2");
         driver.click("#dialog-action");
 

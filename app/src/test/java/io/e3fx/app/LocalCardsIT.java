@@ -63,9 +63,12 @@ class LocalCardsIT {
         createCluster("demo", 1);
         assertThat(driver.shows("demo (local)")).isTrue();
 
-        choose("etcd1", "Remove\u2026");
-        driver.click("#dialog-action");
-        driver.await("the reason for the rejection is shown", () -> driver.showsToast("etcd1 is the last member"));
+        driver.open("overview");
+        driver.click("#menu-etcd1");
+        driver.await("the menu", () -> driver.shows("Show log"));
+        assertThat(List.of("Wipe\u2026", "Remove\u2026")).noneMatch(driver::shows);
+        driver.press(KeyCode.ESCAPE);
+        driver.await("the menu is closed", () -> !driver.shows("Show log"));
         driver.click("#add-member");
         driver.click("#dialog-action");
         driver.await("the member has joined", START, () -> driver.count(".member-chip.follower") == 1);
@@ -127,6 +130,10 @@ class LocalCardsIT {
                 "the previous command is done",
                 START,
                 () -> !driver.workspace().members().actions().isBusy());
+        driver.await(
+                "both members are ready",
+                START,
+                () -> driver.count(".member-chip.leader") == 1 && driver.count(".member-chip.follower") == 1);
         driver.click("#menu-" + member);
         driver.click(command);
     }

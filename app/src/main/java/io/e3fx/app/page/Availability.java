@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -75,15 +76,21 @@ public final class Availability {
 
     private final ShownCluster cluster;
     private final ObservableValue<ObservedCluster> members;
+    private final WritePermissions permissions;
     private final Texts texts;
     private final ObjectProperty<List<Obstacle>> obstacles = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty isGraceOver = new SimpleBooleanProperty();
 
     /** Follows the cluster until the scope is closed. */
     public Availability(
-            ShownCluster cluster, ObservableValue<ObservedCluster> members, PageContext context, Subscriptions scope) {
+            ShownCluster cluster,
+            ObservableValue<ObservedCluster> members,
+            WritePermissions permissions,
+            PageContext context,
+            Subscriptions scope) {
         this.cluster = cluster;
         this.members = members;
+        this.permissions = permissions;
         this.texts = context.texts();
         Ticker grace = new Ticker(context.clock(), GRACE, () -> isGraceOver.set(true));
         scope.add(grace::stop);
@@ -104,6 +111,14 @@ public final class Availability {
     public ObservableValue<Optional<String>> denial(Need need) {
         return obstacles.map(
                 now -> now.stream().filter(need::isBlockedBy).findFirst().map(first -> texts.get(first.text)));
+    }
+
+    /** Like {@link #denial(Need)}, but also denies a write if the user may write none of its keys. */
+    public ObservableValue<Optional<String>> denial(Need need, List<Key> keys) {
+        Optional<String> forbidden = keys.isEmpty() || keys.stream().anyMatch(permissions::permits)
+                ? Optional.empty()
+                : Optional.of(texts.get("readOnly.denied", keys.getFirst()));
+        return denial(need).map(reason -> reason.or(() -> forbidden));
     }
 
     public ObservableValue<Boolean> denied(Need need) {

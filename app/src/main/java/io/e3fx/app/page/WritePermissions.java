@@ -33,7 +33,12 @@ public final class WritePermissions {
 
     /** Their destination does not depend on the selection. */
     private static final List<AppCommand> ANYWHERE = List.of(
-            AppCommand.FILES, AppCommand.LOAD_SAMPLES, AppCommand.COPY_TO, AppCommand.DUPLICATE, AppCommand.WRITE);
+            AppCommand.FILES,
+            AppCommand.IMPORT,
+            AppCommand.LOAD_SAMPLES,
+            AppCommand.COPY_TO,
+            AppCommand.DUPLICATE,
+            AppCommand.WRITE);
 
     private final ShownCluster cluster;
     private final Latest reads;
@@ -79,6 +84,10 @@ public final class WritePermissions {
                     writable = found;
                     update();
                 }));
+    }
+
+    boolean permits(Key key) {
+        return writable.contains(key);
     }
 
     private void update() {

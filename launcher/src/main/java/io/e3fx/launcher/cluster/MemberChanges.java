@@ -16,6 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,16 +25,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 
 /**
  * Changes the membership of a cluster that this process owns, one change at a time. Each change is recorded in advance,
  * so that it can be completed after a crash. Thread-safe.
  */
 final class MemberChanges {
-
-    /** More processes would overload a laptop, and etcd recommends at most seven members. */
-    static final int MAX_MEMBERS = 9;
 
     /** Enough for a cold JVM to start and fetch a snapshot on a slow, busy machine. It usually takes seconds. */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
@@ -121,7 +118,7 @@ final class MemberChanges {
      * @param wanted a name of letters, digits, dots, underscores and hyphens; empty for the first unused of etcd1,
      *     etcd2, and so on
      * @return the member's name
-     * @throws ClusterException if another member is not ready, the cluster has {@link #MAX_MEMBERS} members, or the
+     * @throws ClusterException if another member is not ready, the cluster is at its member limit, or the
      *     new member does not become ready; in the last case, start it again or {@link #remove} it
      */
     String add(Optional<String> wanted) throws ClusterException, InterruptedException {
@@ -130,7 +127,7 @@ final class MemberChanges {
             ClusterRecord record = cluster.record();
             String name = newName(record, wanted);
             requireNoOtherChange(record, name);
-            requireAll(name);
+            require(MembershipChange.ADD, name);
             register(name);
             try {
                 join(name);
@@ -168,8 +165,7 @@ final class MemberChanges {
         changeLock.lockInterruptibly();
         try {
             Entry entry = cluster.record().entry(name);
-            requireNotLast(name, ClusterRejection.Reason.REMOVES_LAST);
-            requireMajority(name);
+            require(MembershipChange.REMOVE, name);
             Optional<String> id = idToRemove(entry);
             if (id.isPresent()) {
                 cluster.updateEntry(entry.withChange(new Unfinished.Leaving(id.get())));
@@ -190,9 +186,8 @@ final class MemberChanges {
         changeLock.lockInterruptibly();
         try {
             Entry entry = cluster.record().entry(name);
-            requireNotLast(name, ClusterRejection.Reason.WIPES_LAST);
             requireNoOtherChange(cluster.record(), name);
-            requireAll(name);
+            require(MembershipChange.WIPE, name);
             Optional<String> id = idToRemove(entry);
             if (id.isPresent()) {
                 cluster.updateEntry(entry.withChange(new Unfinished.Wiping(id.get())));
@@ -311,16 +306,7 @@ final class MemberChanges {
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new ClusterException("member " + name + " already exists");
         }
-        if (record.members().size() >= MAX_MEMBERS) {
-            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.MEMBER_LIMIT, MAX_MEMBERS));
-        }
         return name;
-    }
-
-    private void requireNotLast(String name, ClusterRejection.Reason reason) throws ClusterException {
-        if (cluster.record().members().size() == 1) {
-            throw new ClusterException(ClusterRejection.of(reason, name));
-        }
     }
 
     /** Fails if another member has a pending change, because a joining member needs the exact member list. */
@@ -335,26 +321,13 @@ final class MemberChanges {
         }
     }
 
-    /** Fails unless all other members are ready, as etcd does. */
-    private void requireAll(String name) throws ClusterException, InterruptedException {
-        List<MemberLayout> all = othersOf(name);
-        List<MemberLayout> serving = serving(name);
-        if (serving.size() < all.size()) {
-            throw new ClusterException(ClusterRejection.of(
-                    ClusterRejection.Reason.OTHERS_UNRESPONSIVE,
-                    all.stream()
-                            .filter(member -> !serving.contains(member))
-                            .map(MemberLayout::name)
-                            .collect(Collectors.joining(", "))));
-        }
-    }
-
-    private void requireMajority(String name) throws ClusterException, InterruptedException {
-        int others = othersOf(name).size();
-        int majority = others / 2 + 1;
-        int serving = serving(name).size();
-        if (serving < majority) {
-            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.NO_MAJORITY, serving, others));
+    private void require(MembershipChange change, String name) throws ClusterException, InterruptedException {
+        Optional<ClusterRejection> rejection = change.rejection(
+                name,
+                othersOf(name).stream().map(MemberLayout::name).toList(),
+                serving(name).stream().map(MemberLayout::name).toList());
+        if (rejection.isPresent()) {
+            throw new ClusterException(rejection.get());
         }
     }
 

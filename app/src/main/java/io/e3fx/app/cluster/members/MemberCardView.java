@@ -116,7 +116,7 @@ final class MemberCardView extends VBox {
     private void showButtons(MembersViewModel.Card card, boolean hasFault) {
         boolean isLocal = card.process().isPresent();
         List<MemberCommand> possible =
-                MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
+                MemberCommand.possible(card.process(), card.member().observedState(), hasFault, card.changes());
         Nodes.show(menu, isLocal);
         menu.show(possible);
         // The buttons never move, so that a second click cannot land on a different button.
@@ -124,7 +124,7 @@ final class MemberCardView extends VBox {
         enable(start, possible.contains(MemberCommand.START));
         enable(stop, possible.contains(MemberCommand.STOP));
         enable(kill, possible.contains(MemberCommand.KILL));
-        enable(wipe, card.failure().isPresent());
+        enable(wipe, card.failure().isPresent() && possible.contains(MemberCommand.WIPE));
         Nodes.show(wipe, card.failure().isPresent());
     }
 

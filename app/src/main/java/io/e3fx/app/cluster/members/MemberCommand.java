@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,11 +22,14 @@ enum MemberCommand {
     WIPE,
     REMOVE;
 
-    private static final List<MemberCommand> ALWAYS = List.of(LOG, WIPE, REMOVE);
+    private static final List<MemberCommand> IN_ANY_STATE = List.of(LOG, WIPE, REMOVE);
 
     /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
     static List<MemberCommand> possible(
-            Optional<ProcessState> process, ObservedMember.ObservedState observedState, boolean hasFault) {
+            Optional<ProcessState> process,
+            ObservedMember.ObservedState observedState,
+            boolean hasFault,
+            List<MembershipChange> changes) {
         if (process.isEmpty()) {
             return List.of();
         }
@@ -39,8 +43,10 @@ enum MemberCommand {
             case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);
             case ProcessState.Stopping _ -> List.of();
         };
-        return Stream.concat(now.stream(), ALWAYS.stream())
+        return Stream.concat(now.stream(), IN_ANY_STATE.stream())
                 .filter(command -> command != HEAL || hasFault)
+                .filter(command -> command != WIPE || changes.contains(MembershipChange.WIPE))
+                .filter(command -> command != REMOVE || changes.contains(MembershipChange.REMOVE))
                 .toList();
     }
 }

@@ -36,7 +36,7 @@ public final class MemberPaletteTool implements Tool {
         commands.offer(() -> members.cardsProperty().get().stream()
                 .flatMap(card -> actions(card, runner))
                 .toList());
-        commands.offer(() -> members.isLocal() && !members.actions().isBusy()
+        commands.offer(() -> members.canAdd()
                 ? List.of(new PaletteAction(page.text("palette.member"), page.text("palette.addMember"), runner::add))
                 : List.of());
     }
@@ -45,7 +45,7 @@ public final class MemberPaletteTool implements Tool {
         String name = card.member().name();
         boolean hasFault = members.faultsProperty().get().stream()
                 .anyMatch(fault -> fault.member().equals(name));
-        return MemberCommand.possible(card.process(), card.member().observedState(), hasFault).stream()
+        return MemberCommand.possible(card.process(), card.member().observedState(), hasFault, card.changes()).stream()
                 .map(command -> new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.memberAction", page.text("member." + command), name),

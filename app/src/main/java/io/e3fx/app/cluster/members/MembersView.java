@@ -124,7 +124,7 @@ public final class MembersView extends VBox {
         topology.show(
                 model.isLocal() ? cards : List.of(), model.faultsProperty().get(), now);
         List.of(topology, add, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
-        add.setDisable(model.actions().isBusy());
+        add.setDisable(!model.canAdd());
         add.setText(ui.text(model.actions().isBusy() ? "busy" : "add"));
     }
 

@@ -3,11 +3,13 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -19,8 +21,13 @@ public final class MembersViewModel {
      *
      * @param process the process state; empty unless the member is local
      * @param failure why the process crashed or failed to start, with the path of its log
+     * @param changes the changes of this member that the launcher would accept
      */
-    public record Card(ObservedMember member, Optional<ProcessState> process, Optional<String> failure) {
+    public record Card(
+            ObservedMember member,
+            Optional<ProcessState> process,
+            Optional<String> failure,
+            List<MembershipChange> changes) {
 
         /** Whether the member has a local process in the given state. */
         public boolean isProcess(Class<? extends ProcessState> state) {
@@ -89,13 +96,36 @@ public final class MembersViewModel {
                         .collect(Collectors.toSet()));
         cluster.set(newest);
         cards.set(newest.members().stream()
-                .map(member -> new Card(member, actions.process(member.name()), actions.failure(member.name())))
+                .map(member -> new Card(
+                        member,
+                        actions.process(member.name()),
+                        actions.failure(member.name()),
+                        Stream.of(MembershipChange.WIPE, MembershipChange.REMOVE)
+                                .filter(change -> allows(change, member.name()))
+                                .toList()))
                 .toList());
     }
 
     /** Refreshes the process states. */
     public void refresh() {
         accept(List.of(cluster.get()));
+    }
+
+    boolean canAdd() {
+        return isLocal() && !actions.isBusy() && allows(MembershipChange.ADD, "");
+    }
+
+    private boolean allows(MembershipChange change, String name) {
+        List<ObservedMember> members = cluster.get().members();
+        List<String> others = members.stream()
+                .map(ObservedMember::name)
+                .filter(other -> !other.equals(name) && actions.process(other).isPresent())
+                .toList();
+        List<String> ready = members.stream()
+                .filter(member -> member.observedState().isConnected())
+                .map(ObservedMember::name)
+                .toList();
+        return change.rejection(name, others, ready).isEmpty();
     }
 
     /** The cluster learns a member's name only when it first starts, but its process is controlled by name. */

@@ -65,7 +65,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         return switch (role) {
             case LEADER -> Ink.LEADER;
             case FOLLOWER, LEARNER, UP -> Ink.FOLLOWER;
-            case NO_LEADER, ISOLATED, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
+            case NO_LEADER, ISOLATED, UNRESPONSIVE, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
             case UNREACHABLE -> Ink.GRID;
             case SILENT, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
         };

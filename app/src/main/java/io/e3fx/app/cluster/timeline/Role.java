@@ -18,6 +18,8 @@ enum Role {
     ISOLATED,
     /** The member does not respond, for an unknown reason. */
     SILENT,
+    /** The member does not respond, but its peers are still connected to it. */
+    UNRESPONSIVE,
     /** The member cannot be reached from this computer, and may be healthy. */
     UNREACHABLE,
     STOPPED,
@@ -39,6 +41,8 @@ enum Role {
                 lastFault
                         .flatMap(Role::causedBy)
                         .or(() -> card.process().map(Role::ofSilent))
+                        .or(() -> Optional.of(UNRESPONSIVE)
+                                .filter(_ -> card.member().isUnresponsive()))
                         .orElse(card.member().observedState() == ObservedState.DOWN ? SILENT : UNREACHABLE);
         };
     }

@@ -199,6 +199,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private void showSummary() {
         List<DeletedKey> wanted = List.copyOf(wanted());
+        keysToRestore.set(wanted.stream().map(DeletedKey::key).toList());
         String leaseNote = wanted.stream().anyMatch(DeletedKey::hasLease) ? page.text("restore.lease") : "";
         summary.setText(ui.texts().join(ui.text("summary", wanted.size(), valueBytes(wanted)), leaseNote));
         action().setText(ui.text("action", wanted.size()));

@@ -51,6 +51,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         this.key = key;
         this.access = access;
         this.onRestored = onRestored;
+        keysToRestore.set(List.of(key));
 
         value.setEditable(false);
         HBox top = Nodes.row("past-version", changes, Nodes.grow(value));

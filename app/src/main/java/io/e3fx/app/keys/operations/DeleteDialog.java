@@ -36,6 +36,9 @@ final class DeleteDialog extends RequestDialog {
 
         /** Runs the confirmed plan as a task. */
         void deleteAll(Plan plan);
+
+        /** Whether the cluster accepts deletes, but not the puts that undo them. */
+        boolean isOutOfSpace();
     }
 
     private final List<KeyNode> nodes;
@@ -66,11 +69,13 @@ final class DeleteDialog extends RequestDialog {
         onClosed(counting::cancel);
         if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
             count();
-        } else if (isOneKey()) {
-            message.setText(context.texts()
-                    .get("delete.key.sentence", Texts.number(nodes.getFirst().modRevision())));
         } else {
-            message.setText(context.texts().get("delete.keys.sentence"));
+            Texts texts = context.texts();
+            String condition = isOneKey()
+                    ? texts.get(
+                            "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()))
+                    : texts.get("delete.keys.sentence");
+            message.setText(texts.join(condition, undoNote("delete.keys.undoable")));
         }
     }
 
@@ -91,6 +96,10 @@ final class DeleteDialog extends RequestDialog {
             return nodes.stream().anyMatch(DirectoryNode.class::isInstance) ? "delete.several" : "delete.keys";
         }
         return nodes.getFirst() instanceof DirectoryNode ? "delete.directory" : "delete.key";
+    }
+
+    private String undoNote(String usual) {
+        return context.texts().get(actions.isOutOfSpace() ? "delete.noSpace" : usual);
     }
 
     private boolean isOneKey() {
@@ -144,7 +153,7 @@ final class DeleteDialog extends RequestDialog {
                                 isAllOrNothing ? "delete.directory.large" : "delete.directory.sentence",
                                 keys,
                                 directories),
-                        texts.get(isUndoable ? "delete.undoable" : "delete.final"));
+                        isUndoable ? undoNote("delete.undoable") : texts.get("delete.final"));
             }
             case DeleteCount.AtLeast(int seen) ->
                 texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));

@@ -161,6 +161,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
 
                     @Override
+                    public boolean isOutOfSpace() {
+                        return page.availability().isDenied(Need.PUT);
+                    }
+
+                    @Override
                     public void deleteAll(Plan plan) {
                         Key first = nodes.getFirst().key();
                         run(

@@ -97,10 +97,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         this.counts = counts;
         Settings.Dividers dividers = settingsStore.settings().dividers();
         getStyleClass().add("workspace");
-        Availability availability = new Availability(cluster, members().clusterProperty(), context, subscriptions);
+        permissions = new WritePermissions(cluster, context.background());
+        Availability availability =
+                new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
         safeguard = new Safeguard(cluster, availability, context, host);
         Page page = new Page(cluster, safeguard, context, host, subscriptions);
-        permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);

@@ -7,6 +7,7 @@ import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,10 @@ class MemberCardViewTest {
     private void show(ProcessState process) {
         card.show(
                 new MembersViewModel.Card(
-                        FakeMaintenance.member(1, ObservedState.DOWN), Optional.of(process), Optional.empty()),
+                        FakeMaintenance.member(1, ObservedState.DOWN),
+                        Optional.of(process),
+                        Optional.empty(),
+                        List.of(MembershipChange.WIPE)),
                 List.of());
         card.applyCss();
         card.layout();

@@ -27,7 +27,11 @@ class MembersViewModelTest {
 
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         assertThat(cards).extracting(card -> card.member().name()).containsExactly("etcd3", "f2");
-        assertThat(MemberCommand.possible(cards.getFirst().process(), ObservedState.UNSTARTED, false))
+        assertThat(MemberCommand.possible(
+                        cards.getFirst().process(),
+                        ObservedState.UNSTARTED,
+                        false,
+                        cards.getFirst().changes()))
                 .contains(MemberCommand.START);
         assertThat(model.knownCauses()).containsOnlyKeys("etcd3");
     }

@@ -57,6 +57,7 @@ class HistoryTest {
 
         assertThat(events()).containsExactlyInAnyOrder("m1: Not reachable from here", "m2: No response");
         assertThat(roleAt(1, 1_500).map(LanePainter::fill)).contains(Palette.Ink.GRID);
+        assertThat(LanePainter.fill(Role.UNRESPONSIVE)).isEqualTo(Palette.Ink.WARNING_FILL);
         assertThat(roleAt(2, 1_500).map(LanePainter::fill)).contains(Palette.Ink.DANGER_FILL);
     }
 
@@ -266,7 +267,7 @@ class HistoryTest {
         }
         ObservedCluster cluster = new ObservedCluster(members, Optional.empty());
         List<Card> cards = cluster.members().stream()
-                .map(member -> new Card(member, Optional.empty(), Optional.empty()))
+                .map(member -> new Card(member, Optional.empty(), Optional.empty(), List.of()))
                 .toList();
         return history.record(
                 new Observation(at(millis), cluster, cards, faults, name -> Optional.ofNullable(commands.get(name))));

@@ -131,7 +131,7 @@ class TimelineViewTest {
             for (int age = 200; age > 30; age--) {
                 ObservedCluster cluster = cluster(age < 150 ? ObservedState.LEADERLESS : ObservedState.FOLLOWER);
                 List<Card> cards = cluster.members().stream()
-                        .map(member -> new Card(member, Optional.empty(), Optional.empty()))
+                        .map(member -> new Card(member, Optional.empty(), Optional.empty(), List.of()))
                         .toList();
                 model.history()
                         .record(new Observation(

@@ -199,6 +199,11 @@ class DialogsTest {
         }
 
         @Override
+        public boolean isOutOfSpace() {
+            return false;
+        }
+
+        @Override
         public void deleteAll(Plan plan) {}
     }
 }

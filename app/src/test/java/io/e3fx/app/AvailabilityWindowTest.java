@@ -1,0 +1,156 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.node.v3.V3Permission;
+import java.time.Duration;
+import java.util.List;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AvailabilityWindowTest extends KitWindow {
+
+    private static final List<AppCommand> WRITES = List.of(
+            AppCommand.NEW_KEY,
+            AppCommand.IMPORT,
+            AppCommand.WRITE,
+            AppCommand.DUPLICATE,
+            AppCommand.RENAME,
+            AppCommand.TTL,
+            AppCommand.DELETE);
+
+    @BeforeEach
+    void putKeys() {
+        put("/app/a", "first");
+        put("/app/a", "second");
+        put("/app/gone", "1");
+        cluster.delete("/app/gone");
+    }
+
+    @Test
+    void corruptAlarmDisablesWrites() {
+        connect();
+        driver.reveal("/app/a");
+        assertThat(enabledWrites()).isEqualTo(WRITES);
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.CORRUPT);
+        assertThat(enabledWrites()).isEmpty();
+    }
+
+    @Test
+    void rejectedPasswordDisablesWrites() {
+        cluster.enableAuth();
+        var access = access(ApiVersion.V3).as(new Credentials("root", "outdated"), Accounts.UNKNOWN);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("the banner", () -> driver.showsPartly("Not signed in"));
+        // Dismiss the password prompt.
+        driver.press(KeyCode.ESCAPE);
+        assertThat(enabledWrites()).isEmpty();
+        driver.press(KeyCode.SHORTCUT, KeyCode.N);
+        driver.expect("the reason", () -> driver.showsToast("Sign in first"));
+    }
+
+    @Test
+    void writesAndRestoresFollowThePermissions() {
+        Credentials reader = cluster.addUser("reader");
+        cluster.grant("reader", V3Permission.Type.READ, "/app/");
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).as(reader, Accounts.UNKNOWN));
+        driver.reveal("/app/a");
+        assertThat(enabledWrites()).isEmpty();
+        expectRestore(false);
+
+        cluster.grant("reader", V3Permission.Type.READWRITE, "/other/");
+        driver.choose(AppCommand.REFRESH);
+        assertThat(enabledWrites()).contains(AppCommand.IMPORT);
+        expectRestore(false);
+
+        cluster.grant("reader", V3Permission.Type.READWRITE, "/app/");
+        driver.choose(AppCommand.REFRESH);
+        assertThat(enabledWrites()).isEqualTo(WRITES);
+        expectRestore(true);
+    }
+
+    @Test
+    void protectKeysDisablesWritesAgain() {
+        put("/registry/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
+        connect();
+        driver.reveal("/app/a");
+        assertThat(enabledWrites()).isEmpty();
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.click("#dialog-action");
+        assertThat(enabledWrites()).isEqualTo(WRITES);
+        driver.choose(AppCommand.PROTECT_KEYS);
+        assertThat(enabledWrites()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/app", "/app/a"})
+    void deleteDuringNospacePromisesNoImmediateUndo(String path) {
+        connect();
+        driver.reveal(path);
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the promise", () -> driver.showsPartly("You can undo this."));
+        driver.click("#dialog-cancel");
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(2));
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the condition", () -> driver.showsPartly("only after the NOSPACE alarm is disarmed"));
+        assertThat(driver.showsPartly("You can undo this.")).isFalse();
+    }
+
+    @Test
+    void toastExplainsWhyALargeDeleteWasRejected() {
+        for (int i = 0; i <= 10_000; i++) {
+            put("/large/d/" + i, "1");
+        }
+        connect();
+        driver.reveal("/large");
+        driver.choose(AppCommand.DELETE);
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("the count", () -> driver.shows("Delete 10,001 keys"));
+        put("/large/d/0", "2");
+        driver.click("#dialog-action");
+        driver.expect("the reason", () -> driver.showsToast("modified by another client"));
+        assertThat(cluster.entries()).hasSize(10_002);
+    }
+
+    @Test
+    void timelineAndChipAgreeOnAnUnresponsiveMember() {
+        cluster = kit.cluster(3);
+        connect();
+        driver.open("timeline");
+        driver.advance(Duration.ofSeconds(2));
+        cluster.member("m3").listenAt(kit.freeEndpoint());
+        driver.advance(Duration.ofSeconds(10));
+        driver.expect("an amber chip", () -> driver.count(".member-chip.degraded") == 1);
+        driver.expect("the event", () -> driver.showsPartly("m3: Not responding"));
+    }
+
+    private void expectRestore(boolean isPermitted) {
+        for (AppCommand dialog : List.of(AppCommand.HISTORY, AppCommand.DELETED)) {
+            driver.choose(dialog);
+            driver.advance(Duration.ofSeconds(5));
+            driver.expect(
+                    dialog + " restores: " + isPermitted,
+                    () -> driver.isUsable("#dialog-action") == isPermitted
+                            && driver.count("#dialog-denial") == (isPermitted ? 0 : 1));
+            driver.click("#dialog-cancel");
+        }
+    }
+
+    private List<AppCommand> enabledWrites() {
+        driver.advance(Duration.ofSeconds(2));
+        return WRITES.stream()
+                .filter(command -> !driver.menuItem(command).isDisable())
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MembershipWindowTest extends KitWindow {
+
+    private int size = 1;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        return new KitClusterControl(folder, kit.cluster(size), kit.clock());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, , true, false, false",
+        "3, m1, false, true, true",
+        "3, m2, false, false, false",
+        "4, m2, false, false, true",
+        "8, , true, true, true",
+        "9, , false, true, true"
+    })
+    void offersOnlyChangesThatTheLauncherAccepts(
+            int members, String killed, boolean canAdd, boolean canWipe, boolean canRemove) throws Throwable {
+        restart(() -> size = members);
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        if (killed != null) {
+            driver.robot()
+                    .interact(() -> driver.workspace().members().actions().execute(new ClusterCommand.Kill(killed)));
+        }
+        driver.advance(Duration.ofSeconds(3));
+        driver.open("overview");
+        driver.click("#menu-m1");
+        driver.expect("the menu", () -> driver.shows("Show log"));
+        assertThat(driver.isUsable("#add-member")).isEqualTo(canAdd);
+        assertThat(driver.shows("Wipe…")).isEqualTo(canWipe);
+        assertThat(driver.shows("Remove…")).isEqualTo(canRemove);
+    }
+}

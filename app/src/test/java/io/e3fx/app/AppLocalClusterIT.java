@@ -62,7 +62,7 @@ class AppLocalClusterIT {
         driver.close();
     }
 
-    /** One cluster for all steps, because each start takes seconds. */
+    /** All steps share one cluster, because starting a cluster takes seconds. */
     @Test
     void startsClusterEditsKeysInjectsFaultsAndRestarts() throws Exception {
         driver.click("#start-local");
@@ -115,7 +115,7 @@ class AppLocalClusterIT {
                 () -> driver.shows("Live")
                         && driver.count(".member-chip.leader") == 1
                         && driver.count(".member-chip.follower") == 2);
-        // Two members are enough for a leader, and the third may still be replaying its log.
+        // Use a quorum read: two members can elect a leader while the third is still replaying its log.
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting?quorum=true"))
                 .contains("good evening");
 

@@ -57,7 +57,7 @@ class LocalCardsIT {
         driver.close();
     }
 
-    /** One cluster for all steps, because each start takes seconds. */
+    /** All steps share one cluster, because starting a cluster takes seconds. */
     @Test
     void managesNamedClusterFromCreationToDeletion() throws Exception {
         createCluster("demo", 1);
@@ -138,7 +138,7 @@ class LocalCardsIT {
         driver.click(command);
     }
 
-    /** Empty while the cluster has no such member. */
+    /** Returns the member's ID; empty while the cluster has no such member. */
     private String id(String name) {
         return FxExtension.onFx(() -> driver.workspace().members().clusterProperty().get().members().stream()
                 .filter(member -> member.name().equals(name))

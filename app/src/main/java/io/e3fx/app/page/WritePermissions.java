@@ -46,7 +46,7 @@ public final class WritePermissions {
     private WritableKeys writable = WritableKeys.ALL;
     private boolean wasRead;
 
-    /** Denies nothing until {@link #follow} has read the roles. */
+    /** Creates an instance that denies nothing until {@link #follow} has read the roles. */
     public WritePermissions(ShownCluster cluster, Background background) {
         this.cluster = cluster;
         this.reads = new Latest(background);

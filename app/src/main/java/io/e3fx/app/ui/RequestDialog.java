@@ -46,7 +46,7 @@ public abstract class RequestDialog {
                 texts.get(texts.has(name + ".close") ? name + ".close" : "cancel"));
     }
 
-    /** The event handlers call subclass methods only after the dialog is shown. */
+    /** Creates the dialog. Its event handlers call subclass methods only after the dialog is shown. */
     @SuppressWarnings("this-escape")
     protected RequestDialog(Window owner, Icon icon, String title, String actionText, String cancelText) {
         ButtonType actionType = new ButtonType(actionText, ButtonBar.ButtonData.OK_DONE);

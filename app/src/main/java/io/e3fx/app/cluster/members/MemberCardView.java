@@ -128,7 +128,7 @@ final class MemberCardView extends VBox {
         Nodes.show(wipe, card.failure().isPresent());
     }
 
-    /** JavaFX would pass the focus of a disabled button to the next one, which may be Kill. */
+    /** Enables or disables the button without letting JavaFX pass its focus to the next button, which may be Kill. */
     private void enable(Button button, boolean isEnabled) {
         if (!isEnabled
                 && button.getScene() != null

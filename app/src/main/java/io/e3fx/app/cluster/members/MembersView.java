@@ -77,7 +77,7 @@ public final class MembersView extends VBox {
         page.scope().onChange(this::show, model.cardsProperty(), sceneProperty());
     }
 
-    /** The cards and links of a local cluster; hidden for any other. */
+    /** Returns the diagram of member cards and their links. It is hidden unless the cluster is local. */
     public Node topology() {
         return topology;
     }
@@ -86,7 +86,7 @@ public final class MembersView extends VBox {
         return new MemberDetails(table.selectedProperty(), page);
     }
 
-    /** Creates the buttons that remove the cause. */
+    /** Creates a button for each command that would restore the impaired member. */
     public List<Node> remedies(String member, KnownCause cause) {
         return cause.remedies().stream().map(command -> remedy(member, command)).toList();
     }

@@ -59,7 +59,7 @@ public final class MembersViewModel {
         return cluster.getReadOnlyProperty();
     }
 
-    /** One card for each member, by name. */
+    /** One card for each member, sorted by name. */
     public ReadOnlyObjectProperty<List<Card>> cardsProperty() {
         return cards.getReadOnlyProperty();
     }
@@ -74,7 +74,7 @@ public final class MembersViewModel {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
     }
 
-    /** Why local members are impaired, by name and in that order. */
+    /** Maps the name of each impaired local member to the cause, sorted by name. */
     public Map<String, KnownCause> knownCauses() {
         Map<String, KnownCause> causes = new TreeMap<>();
         for (Card card : cards.get()) {

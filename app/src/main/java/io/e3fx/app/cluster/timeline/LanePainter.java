@@ -106,8 +106,8 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double height = BAR_EM * pen.em();
         for (Span<Boolean> span : history.writes().since(axis.from())) {
             if (Duration.between(span.from(), span.to()).compareTo(ProbeSchedule.SHOWN) < 0) {
-                // Draw isolated probes as short ticks. Over a long time range they blend together, and must not look
-                // like continuous probing.
+                // Draw single probes as short ticks, so that they do not look like continuous probing when a long time
+                // range packs them together.
                 pen.fill(Ink.WRITES, axis.x(span.from()), top + 0.7 * height, 1, 0.3 * height);
             } else {
                 bar(Ink.WRITES, span.from(), span.to(), top);
@@ -145,7 +145,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double labelledFrom = axis.right();
         for (TimelineEvent event : history.events()) {
             if (event instanceof Elected elected && elected.at().isAfter(axis.from())) {
-                // A bracket over the interval in which the election happened.
+                // Draw a bracket over the interval in which the election happened.
                 double x = axis.x(elected.earliest());
                 double end = axis.x(elected.at());
                 pen.fill(Ink.TEXT, x, 0.3 * em, end - x, 1);

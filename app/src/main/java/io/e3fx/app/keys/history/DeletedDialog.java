@@ -59,7 +59,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private List<Deletion> all = List.of();
     private Key path;
 
-    /** A deleted directory is restored as a whole, even if its deletion spanned several revisions. */
+    /** Lists the deletions. If the directory is gone, selects them all, since it may have been deleted in steps. */
     private boolean selectsAll;
 
     /**

@@ -104,7 +104,7 @@ abstract class PastDialog<R> extends RequestDialog {
      * Shows which revisions were searched.
      *
      * @param about a sentence about the result, or empty
-     * @param isCut whether the result has reached its limit, so that looking further back would add nothing
+     * @param isCut whether the result is at its size limit, so that searching older revisions would add nothing
      */
     final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isCut) {
         Texts texts = ui.texts();

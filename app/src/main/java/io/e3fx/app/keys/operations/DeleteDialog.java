@@ -26,7 +26,6 @@ import javafx.stage.Window;
 /** Confirms a delete, showing the names and the number of the affected keys. */
 final class DeleteDialog extends RequestDialog {
 
-    /** Callbacks to the page. */
     interface Actions {
         /** Called after a single key has been deleted. */
         void deleted(KeyNode key);

@@ -378,7 +378,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return strip;
     }
 
-    /** The destination page does the copy, so that its journal records the writes. */
+    /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
         List<Key> keys = operations.selectedOrAll();
         host.showOtherApi().operations.copyFrom(cluster, keys);
@@ -410,7 +410,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster.session().access().places();
     }
 
-    /** The same shortcut focuses the drawer and closes it again. */
+    /** Focuses the drawer, or closes it if it already has the focus. */
     private void focusTools() {
         if (panes.drawer().hasFocus()) {
             panes.drawer().close();

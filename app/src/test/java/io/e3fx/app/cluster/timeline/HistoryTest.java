@@ -50,7 +50,7 @@ class HistoryTest {
     }
 
     @Test
-    void memberThatIsOnlyUnreachableIsNotDrawnAsDown() {
+    void unreachableMemberIsNotDrawnAsDown() {
         poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER);
         poll(1_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
         poll(2_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
@@ -62,7 +62,7 @@ class HistoryTest {
     }
 
     @Test
-    void killIsDatedByItsCommandAndPrecedesTheOutage() {
+    void recordsKillAtTimeOfCommandBeforeWriteGap() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(200)));
@@ -79,7 +79,7 @@ class HistoryTest {
     }
 
     @Test
-    void probeInFlightDuringAKillDoesNotPredateTheOutage() {
+    void writeGapStartsAtKillEvenIfProbeWasSentEarlier() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         send(300, 1_800);
@@ -92,7 +92,7 @@ class HistoryTest {
     }
 
     @Test
-    void pollDuringAnElectionReportsNoOldTermAndNoIsolation() {
+    void ignoresStaleTermAndApparentIsolationDuringElection() {
         poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER);
         poll(1_000, 2, 1, DOWN, LEADER, LEADERLESS);
         poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER);
@@ -102,7 +102,7 @@ class HistoryTest {
     }
 
     @Test
-    void partitionIsDatedByItsCommand() {
+    void recordsPartitionAtTimeOfCommand() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         commands.put("m1", new IssuedCommand(new ClusterCommand.Isolate("m1", Duration.ofSeconds(9)), at(200)));
         poll(1_000, 2, 1, LEADER, FOLLOWER);

@@ -101,7 +101,7 @@ class TimelineViewTest {
         assertThat(probe.isSelected()).isFalse();
     }
 
-    /** The content of a tab that is not selected stays in the scene. */
+    /** An unselected tab's content stays in the scene, so the chart must also check whether it is visible. */
     @Test
     void skipsDrawingWhileParentIsHidden(FxRobot robot) throws InterruptedException {
         TimelineChart chart = robot.lookup("#timeline-chart").query();

@@ -160,7 +160,7 @@ class DialogsTest {
     }
 
     @Test
-    void namesTheLimitOfDroppedFiles(FxRobot robot, @TempDir Path folder) throws Exception {
+    void droppingTooManyFilesReportsTheLimit(FxRobot robot, @TempDir Path folder) throws Exception {
         for (int i = 0; i <= OperationLimits.defaults().maxFiles(); i++) {
             Files.createFile(folder.resolve("f" + i));
         }

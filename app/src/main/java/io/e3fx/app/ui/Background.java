@@ -6,6 +6,7 @@ import io.e3fx.client.transport.Scheduler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ public final class Background {
 
     /** Runs the work in the background and passes its result to {@code done} on the FX thread. */
     public <T> void run(Supplier<T> work, Consumer<? super T> done) {
-        executor.execute(() -> {
+        execute(() -> {
             T result = work.get();
             mailbox.post(() -> done.accept(result));
         });
@@ -110,11 +111,19 @@ public final class Background {
                         }
                     }
                 };
-        executor.execute(task);
+        execute(task);
         return () -> {
             isWanted.set(false);
             task.cancel(true);
         };
+    }
+
+    private void execute(Runnable task) {
+        try {
+            executor.execute(task);
+        } catch (RejectedExecutionException _) {
+            // The app is exiting, and a callback that was already queued has asked for more work.
+        }
     }
 
     public FxMailbox mailbox() {

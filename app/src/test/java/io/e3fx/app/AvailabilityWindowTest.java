@@ -2,14 +2,18 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.transport.Environment;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.V3Permission;
+import io.e3fx.node.v3.V3Request;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +109,58 @@ class AvailabilityWindowTest extends KitWindow {
         driver.choose(AppCommand.DELETE);
         driver.expect("the condition", () -> driver.showsPartly("only after the NOSPACE alarm is disarmed"));
         assertThat(driver.showsPartly("You can undo this.")).isFalse();
+    }
+
+    @Test
+    void nospaceAllowsAnUndoThatOnlyDeletes() {
+        connect();
+        driver.reveal("/app/a");
+        driver.choose(AppCommand.DUPLICATE);
+        driver.advance(Duration.ofSeconds(2));
+        driver.click("#dialog-action");
+        driver.expect("the copy", () -> cluster.entries().size() == 2);
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(2));
+        assertThat(driver.menuItem(ChangesTool.UNDO).isDisable()).isFalse();
+
+        driver.open("changes");
+        driver.click("#changes-undo");
+
+        driver.expect("no copy", () -> cluster.entries().size() == 1);
+        assertThat(driver.menuItem(ChangesTool.REDO).isDisable()).isTrue();
+        assertThat(driver.isUsable("#changes-redo")).isFalse();
+    }
+
+    @Test
+    void proxyThatForwardsNeitherWatchNorMemberListIsNoOutage() {
+        cluster.putV2("/a", "1");
+        Environment proxy = new Environment(
+                kit.clock(),
+                Optional.of(new KeysOnlyProxy(kit.environment().network().orElseThrow())));
+        driver.robot()
+                .interact(() -> wiring.window().openRemote(access(ApiVersion.V2).in(proxy)));
+        driver.advance(Duration.ofSeconds(20));
+        driver.expect("no watch", () -> !driver.shows("Live"));
+        assertThat(enabledWrites()).contains(AppCommand.NEW_KEY);
+
+        cluster.member("m1").kill();
+        driver.advance(Duration.ofSeconds(20));
+        assertThat(enabledWrites()).isEmpty();
+    }
+
+    @Test
+    void copyToOtherApiIgnoresAnAlarmDisarmedWhileThePageWasHidden() {
+        cluster.putV2("/old", "1");
+        connect();
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        assertThat(enabledWrites()).doesNotContain(AppCommand.NEW_KEY);
+        driver.choose(AppCommand.OTHER_API);
+        driver.advance(Duration.ofSeconds(2));
+        cluster.commit(new V3Request.Disarm(cluster.member("m1").id().value(), Alarm.Kind.NOSPACE));
+
+        driver.choose(AppCommand.COPY_TO_OTHER_API);
+
+        driver.expect("the copy", () -> get("/old").equals("1"));
     }
 
     @Test

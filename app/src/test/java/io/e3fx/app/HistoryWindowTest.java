@@ -486,6 +486,25 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    void widerSearchForDeletionsStartsWithTheNewestRevisions() {
+        put("/app/kept", "1");
+        IntStream.range(0, 10_001).forEach(_ -> put("/busy", ""));
+        connect();
+        driver.reveal("/app");
+        run(AppCommand.DELETED);
+        driver.expect("the limit", () -> driver.showsPartly("Only revisions 4 to 10,003"));
+
+        Hold search =
+                cluster.traffic().holdNextRequest(request -> request.message().orElse(null) instanceof WatchRequest);
+        driver.click("#past-further");
+        assertThat(List.of("#deleted-parent", "#deleted-everywhere")).noneMatch(driver::isUsable);
+        search.release();
+        driver.click("#deleted-everywhere");
+
+        driver.expect("the same limit", () -> driver.showsPartly("Only revisions 4 to 10,003"));
+    }
+
+    @Test
     void searchesOlderRevisionsForDeletionsOnlyOnRequest() throws Exception {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
@@ -500,6 +519,7 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("the deletion", () -> driver.shows("Revision 3: 1 key\n/old/a"));
         assertThat(driver.count("#past-further")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.expect("the size", () -> driver.showsPartly("1 key (1 byte) will"));
         driver.click("#deleted-browse");
         driver.expect("no marks", () -> driver.value().equals("1") && driver.showsPartly("are not marked"));
         driver.click("#revision-further");

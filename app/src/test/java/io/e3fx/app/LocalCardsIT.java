@@ -66,7 +66,9 @@ class LocalCardsIT {
         driver.open("overview");
         driver.click("#menu-etcd1");
         driver.await("the menu", () -> driver.shows("Show log"));
-        assertThat(List.of("Wipe\u2026", "Remove\u2026")).noneMatch(driver::shows);
+        assertThat(List.of("Wipe\u2026", "Remove\u2026"))
+                .allMatch(driver::shows)
+                .noneMatch(driver::isUsable);
         driver.press(KeyCode.ESCAPE);
         driver.await("the menu is closed", () -> !driver.shows("Show log"));
         driver.click("#add-member");
@@ -130,11 +132,8 @@ class LocalCardsIT {
                 "the previous command is done",
                 START,
                 () -> !driver.workspace().members().actions().isBusy());
-        driver.await(
-                "both members are ready",
-                START,
-                () -> driver.count(".member-chip.leader") == 1 && driver.count(".member-chip.follower") == 1);
         driver.click("#menu-" + member);
+        driver.await(command + " is enabled", START, () -> driver.isUsable(command));
         driver.click(command);
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +44,10 @@ class MembershipWindowTest extends KitWindow {
         driver.click("#menu-m1");
         driver.expect("the menu", () -> driver.shows("Show log"));
         assertThat(driver.isUsable("#add-member")).isEqualTo(canAdd);
-        assertThat(driver.shows("Wipe…")).isEqualTo(canWipe);
-        assertThat(driver.shows("Remove…")).isEqualTo(canRemove);
+        assertThat(driver.isUsable("Wipe…")).isEqualTo(canWipe);
+        assertThat(driver.isUsable("Remove…")).isEqualTo(canRemove);
+        assertThat(List.of("Wipe…", "Remove…")).allMatch(driver::shows);
+        assertThat(driver.showsPartly("m1 is the last member")).isEqualTo(members == 1);
+        assertThat(driver.showsPartly("the maximum of 9 members")).isEqualTo(members == 9);
     }
 }

@@ -109,6 +109,7 @@ public final class ConnectDialog extends RequestDialog {
         Connection typed = fields.connection();
         if (typed.name().isEmpty()) {
             showError(texts.get("connection.nameless"));
+            action().setDisable(model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING);
             return;
         }
         close();

@@ -80,6 +80,7 @@ public final class Availability {
     private final Texts texts;
     private final ObjectProperty<List<Obstacle>> obstacles = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty isGraceOver = new SimpleBooleanProperty();
+    private boolean areAlarmsStale;
 
     /** Follows the cluster until the scope is closed. */
     public Availability(
@@ -103,8 +104,11 @@ public final class Availability {
                 cluster.statusProperty(),
                 cluster.sourceProperty(),
                 cluster.guardStateProperty(),
-                members,
                 isGraceOver);
+        scope.add(members.subscribe(() -> {
+            areAlarmsStale = false;
+            update();
+        }));
     }
 
     /** Why such an operation cannot run; empty while it can. */
@@ -129,6 +133,16 @@ public final class Availability {
         return obstacles.get().stream().anyMatch(need::isBlockedBy);
     }
 
+    public boolean isOutOfSpace() {
+        return obstacles.get().contains(Obstacle.NOSPACE);
+    }
+
+    /** Ignores the alarms until the next poll, for a page that did not poll while it was hidden. */
+    public void forgetAlarms() {
+        areAlarmsStale = true;
+        update();
+    }
+
     void update() {
         List<Obstacle> now = Stream.of(Obstacle.values()).filter(this::applies).toList();
         if (!now.equals(obstacles.get())) {
@@ -145,18 +159,25 @@ public final class Availability {
             case GUARD -> cluster.guardStateProperty().get() == KubernetesGuard.State.GUARDING;
             // A lost watch is not enough: a proxy may break streams and still forward requests.
             case OUTAGE ->
-                status.isDifferentCluster()
-                        || (isGraceOver.get()
-                                && (status.lacksQuorum() || !members.getValue().hasQuorum()));
+                status.isDifferentCluster() || (isGraceOver.get() && (status.lacksQuorum() || membersLackQuorum()));
             case LOGIN -> status.failure().filter(EtcdException::needsLogin).isPresent();
             case CORRUPT -> hasAlarm(Alarm.Kind.CORRUPT);
             case NOSPACE -> hasAlarm(Alarm.Kind.NOSPACE);
         };
     }
 
+    /** A proxy may not forward the member list either, so an unknown list alone is no outage. */
+    private boolean membersLackQuorum() {
+        ObservedCluster seen = members.getValue();
+        return seen.members().isEmpty()
+                ? seen.failure().filter(EtcdException::isTransient).isPresent()
+                : !seen.hasQuorum();
+    }
+
     /** Alarms do not affect v2 keys, and an isolated member may report one that has been disarmed. */
     private boolean hasAlarm(Alarm.Kind kind) {
-        return cluster.session().maintenance().isPresent()
+        return !areAlarmsStale
+                && cluster.session().maintenance().isPresent()
                 && members.getValue().members().stream()
                         .filter(member -> member.observedState().isConnected())
                         .flatMap(member -> member.status().stream())

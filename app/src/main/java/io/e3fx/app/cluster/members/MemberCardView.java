@@ -116,15 +116,17 @@ final class MemberCardView extends VBox {
     private void showButtons(MembersViewModel.Card card, boolean hasFault) {
         boolean isLocal = card.process().isPresent();
         List<MemberCommand> possible =
-                MemberCommand.possible(card.process(), card.member().observedState(), hasFault, card.changes());
+                MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
         Nodes.show(menu, isLocal);
-        menu.show(possible);
+        menu.show(possible, card::rejection);
         // The buttons never move, so that a second click cannot land on a different button.
         List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
         enable(start, possible.contains(MemberCommand.START));
         enable(stop, possible.contains(MemberCommand.STOP));
         enable(kill, possible.contains(MemberCommand.KILL));
-        enable(wipe, card.failure().isPresent() && possible.contains(MemberCommand.WIPE));
+        enable(
+                wipe,
+                card.failure().isPresent() && card.rejection(MemberCommand.WIPE).isEmpty());
         Nodes.show(wipe, card.failure().isPresent());
     }
 

@@ -2,7 +2,6 @@ package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,10 +25,7 @@ enum MemberCommand {
 
     /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
     static List<MemberCommand> possible(
-            Optional<ProcessState> process,
-            ObservedMember.ObservedState observedState,
-            boolean hasFault,
-            List<MembershipChange> changes) {
+            Optional<ProcessState> process, ObservedMember.ObservedState observedState, boolean hasFault) {
         if (process.isEmpty()) {
             return List.of();
         }
@@ -45,8 +41,6 @@ enum MemberCommand {
         };
         return Stream.concat(now.stream(), IN_ANY_STATE.stream())
                 .filter(command -> command != HEAL || hasFault)
-                .filter(command -> command != WIPE || changes.contains(MembershipChange.WIPE))
-                .filter(command -> command != REMOVE || changes.contains(MembershipChange.REMOVE))
                 .toList();
     }
 }

@@ -6,9 +6,14 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import javafx.geometry.Side;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -21,7 +26,9 @@ final class MemberMenu extends MenuButton {
     private final String member;
     private final BiConsumer<MemberCommand, String> run;
     private final Texts texts;
+    private final List<Runnable> itemUpdates = new ArrayList<>();
     private List<MemberCommand> possible = List.of();
+    private Function<MemberCommand, Optional<ClusterRejection>> rejections = _ -> Optional.empty();
 
     /**
      * Creates an empty menu.
@@ -43,13 +50,21 @@ final class MemberMenu extends MenuButton {
         setOnShowing(_ -> list());
     }
 
-    /** Sets the commands for the next time the menu opens, so that an open menu does not change under the pointer. */
-    void show(List<MemberCommand> possible) {
+    /** An open menu enables and disables its items, but does not replace them under the pointer. */
+    void show(List<MemberCommand> possible, Function<MemberCommand, Optional<ClusterRejection>> rejections) {
         this.possible = possible;
+        this.rejections = rejections;
+        itemUpdates.forEach(Runnable::run);
+    }
+
+    static String reason(ClusterRejection rejection, Texts texts) {
+        return texts.get("refusal." + rejection.reason(), rejection.values().toArray());
     }
 
     private void list() {
+        itemUpdates.clear();
         getItems().setAll(possible.stream().map(this::item).toList());
+        itemUpdates.forEach(Runnable::run);
         int log = possible.indexOf(MemberCommand.LOG);
         if (log > 0) {
             getItems().add(log, new SeparatorMenuItem());
@@ -57,13 +72,20 @@ final class MemberMenu extends MenuButton {
     }
 
     private MenuItem item(MemberCommand command) {
-        String title = texts.get("member." + command);
-        String note = texts.get("member." + command + ".remark");
-        VBox words = new VBox(Nodes.label(title, "member-command"), Nodes.label(note, "remark"));
-        words.setAccessibleText(title + ". " + note);
+        Label title = Nodes.label(texts.get("member." + command), "member-command");
+        Label note = Nodes.label("", "remark");
+        VBox words = new VBox(title, note);
         MenuItem item = Nodes.menuItem("", () -> run.accept(command, member));
         item.setGraphic(words);
         item.setId(command + "-" + member);
+        item.getStyleClass().add("member-item");
+        itemUpdates.add(() -> {
+            Optional<String> reason = rejections.apply(command).map(rejection -> reason(rejection, texts));
+            item.setDisable(reason.isPresent() || !possible.contains(command));
+            title.setDisable(item.isDisable());
+            note.setText(reason.orElse(texts.get("member." + command + ".remark")));
+            words.setAccessibleText(title.getText() + ". " + note.getText());
+        });
         return item;
     }
 }

@@ -10,12 +10,14 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
@@ -33,6 +35,7 @@ public final class MembersView extends VBox {
     private final Table<MemberRow> table;
     private final TopologyPane topology;
     private final Button add;
+    private final Label addDenial = Nodes.truncating(Nodes.label("", "remark"));
     private final Button stopAll;
 
     public MembersView(Page page, MembersViewModel model, Consumer<String> showLog) {
@@ -66,10 +69,11 @@ public final class MembersView extends VBox {
                 .addAll(
                         Nodes.row(
                                 "members-title",
-                                Nodes.label(ui.text("title"), "section-title"),
+                                Nodes.rigid(Nodes.label(ui.text("title"), "section-title")),
                                 Nodes.spacer(),
-                                add,
-                                stopAll),
+                                addDenial,
+                                Nodes.rigid(add),
+                                Nodes.rigid(stopAll)),
                         table);
         Ticker ticker = new Ticker(clock, Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
@@ -125,6 +129,11 @@ public final class MembersView extends VBox {
                 model.isLocal() ? cards : List.of(), model.faultsProperty().get(), now);
         List.of(topology, add, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
         add.setDisable(!model.canAdd());
+        addDenial.setText(model.rejection(MembershipChange.ADD, "")
+                .filter(_ -> !model.actions().isBusy())
+                .map(rejection -> MemberMenu.reason(rejection, ui.texts()))
+                .orElse(""));
+        add.setAccessibleHelp(addDenial.getText());
         add.setText(ui.text(model.actions().isBusy() ? "busy" : "add"));
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +22,22 @@ public final class MembersViewModel {
      *
      * @param process the process state; empty unless the member is local
      * @param failure why the process crashed or failed to start, with the path of its log
-     * @param changes the changes of this member that the launcher would accept
+     * @param rejections why the launcher would reject a change of this member
      */
     public record Card(
             ObservedMember member,
             Optional<ProcessState> process,
             Optional<String> failure,
-            List<MembershipChange> changes) {
+            Map<MembershipChange, ClusterRejection> rejections) {
+
+        Optional<ClusterRejection> rejection(MemberCommand command) {
+            return Optional.ofNullable(
+                    switch (command) {
+                        case WIPE -> rejections.get(MembershipChange.WIPE);
+                        case REMOVE -> rejections.get(MembershipChange.REMOVE);
+                        default -> null;
+                    });
+        }
 
         /** Whether the member has a local process in the given state. */
         public boolean isProcess(Class<? extends ProcessState> state) {
@@ -101,8 +111,9 @@ public final class MembersViewModel {
                         actions.process(member.name()),
                         actions.failure(member.name()),
                         Stream.of(MembershipChange.WIPE, MembershipChange.REMOVE)
-                                .filter(change -> allows(change, member.name()))
-                                .toList()))
+                                .flatMap(change ->
+                                        rejection(change, member.name()).map(why -> Map.entry(change, why)).stream())
+                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))))
                 .toList());
     }
 
@@ -112,10 +123,12 @@ public final class MembersViewModel {
     }
 
     boolean canAdd() {
-        return isLocal() && !actions.isBusy() && allows(MembershipChange.ADD, "");
+        return isLocal()
+                && !actions.isBusy()
+                && rejection(MembershipChange.ADD, "").isEmpty();
     }
 
-    private boolean allows(MembershipChange change, String name) {
+    Optional<ClusterRejection> rejection(MembershipChange change, String name) {
         List<ObservedMember> members = cluster.get().members();
         List<String> others = members.stream()
                 .map(ObservedMember::name)
@@ -125,7 +138,7 @@ public final class MembersViewModel {
                 .filter(member -> member.observedState().isConnected())
                 .map(ObservedMember::name)
                 .toList();
-        return change.rejection(name, others, ready).isEmpty();
+        return change.rejection(name, others, ready);
     }
 
     /** The cluster learns a member's name only when it first starts, but its process is controlled by name. */

@@ -88,7 +88,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private void addControls() {
         Button search = ui.button("search", Icon.SEARCH, () -> {
             // A restart would make etcd scan the same revisions again.
-            if (!isSearching() || !typedPath().equals(path)) {
+            if (!searching().get() || !typedPath().equals(path)) {
                 searchIn(typedPath());
             }
         });
@@ -119,11 +119,16 @@ final class DeletedDialog extends PastDialog<Deletions> {
     }
 
     private void searchIn(Key wanted) {
+        if (!wanted.isAtOrBelow(path)) {
+            resetMaxRevisions();
+        }
         path = wanted.isAtOrBelow(top) ? wanted : top;
         scope.setText(path.toString());
         // The focus must not move to the list, where a repeated Enter would restore keys.
         scope.requestFocus();
-        List.of(parent, everywhere).forEach(wider -> wider.setDisable(path.equals(top)));
+        List.of(parent, everywhere)
+                .forEach(wider ->
+                        wider.disableProperty().bind(searching().map(isSearching -> isSearching || path.equals(top))));
         selectsAll = false;
         all = List.of();
         filtering.cancel();

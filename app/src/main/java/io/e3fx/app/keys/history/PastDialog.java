@@ -20,6 +20,7 @@ import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
@@ -87,8 +88,12 @@ abstract class PastDialog<R> extends RequestDialog {
 
     abstract Retries.Call<R> search(PastKeys past, long revisions);
 
-    final boolean isSearching() {
-        return progress.isVisible();
+    final BooleanExpression searching() {
+        return progress.visibleProperty();
+    }
+
+    final void resetMaxRevisions() {
+        maxRevisions = KeyHistory.DEFAULT_REVISIONS;
     }
 
     private void searchFurther() {

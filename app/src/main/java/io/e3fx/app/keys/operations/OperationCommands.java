@@ -162,7 +162,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
                     @Override
                     public boolean isOutOfSpace() {
-                        return page.availability().isDenied(Need.PUT);
+                        return page.availability().isOutOfSpace();
                     }
 
                     @Override
@@ -295,7 +295,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String message, long number) {
-        if (access.isUndoable(number) && !page.availability().isDenied(Need.PUT)) {
+        if (access.isUndoable(number) && undo.allows(number, Direction.UNDO)) {
             host.offer(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
             host.toast(message);

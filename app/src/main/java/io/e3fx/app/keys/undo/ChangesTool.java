@@ -21,12 +21,16 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
@@ -43,6 +47,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final Page page;
     private final TasksViewModel tasks;
     private final UndoCommands undo;
+    private final ObservableValue<Journal> journal;
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
@@ -63,6 +68,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         this.openTab = openTab;
         this.page = page;
         this.tasks = tasks;
+        journal = changes.journalProperty();
         undo = new UndoCommands(page, changes);
         copies = new CopyCommands(page);
         PageContext context = page.context();
@@ -75,7 +81,19 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.scope().add(changesView::close);
         page.scope().add(tasksView::close);
-        page.scope().watch(page.availability().denial(Need.PUT).map(Optional::isEmpty), changesView::setWritable);
+        ObjectProperty<Optional<String>> undoDenial = new SimpleObjectProperty<>();
+        ObjectProperty<Optional<String>> redoDenial = new SimpleObjectProperty<>();
+        page.scope()
+                .onChange(
+                        () -> {
+                            undoDenial.set(undo.denial(journal.getValue().nextUndo(), Direction.UNDO));
+                            redoDenial.set(undo.denial(journal.getValue().nextRedo(), Direction.REDO));
+                            changesView.setAllowed(undo::allows);
+                        },
+                        journal,
+                        page.availability().denial(Need.PUT));
+        commands.denyWhen(UNDO, undoDenial);
+        commands.denyWhen(REDO, redoDenial);
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         EditorViewModel editor = page.cluster().editor();

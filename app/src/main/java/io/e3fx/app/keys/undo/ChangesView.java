@@ -14,6 +14,7 @@ import io.e3fx.keyspace.undo.JournalEntry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
@@ -47,7 +48,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Button undo;
     private final Button redo;
-    private boolean isWritable = true;
+    private BiPredicate<Long, Direction> isAllowed = (_, _) -> true;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -110,21 +111,20 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         showSelected();
     }
 
-    void setWritable(boolean now) {
-        isWritable = now;
+    void setAllowed(BiPredicate<Long, Direction> now) {
+        isAllowed = now;
         showSelected();
     }
 
     private void showSelected() {
         Optional<JournalEntry> selected = table.selected();
         details.show(selected);
-        undo.setDisable(!isWritable
-                || selected.filter(entry ->
-                                entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
-                        .isEmpty());
-        redo.setDisable(!isWritable
-                || selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
-                        .isEmpty());
+        undo.setDisable(selected.filter(entry -> isAllowed.test(entry.number(), Direction.UNDO))
+                .filter(entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
+                .isEmpty());
+        redo.setDisable(selected.filter(entry -> isAllowed.test(entry.number(), Direction.REDO))
+                .filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
+                .isEmpty());
     }
 
     private void undoOrRedo(Direction direction) {

@@ -13,6 +13,7 @@ import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.UndoRun;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
 public final class UndoCommands implements ChangesViewModel.Prompts {
@@ -37,6 +38,22 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
         changes.undoOrRedoNext(direction, this);
     }
 
+    /** Whether the cluster's state allows the undo or redo of the journal entry with the given number. */
+    public boolean allows(long number, Direction direction) {
+        return denial(changes.journalProperty().get().entry(number), direction).isEmpty();
+    }
+
+    Optional<String> denial(Optional<JournalEntry> entry, Direction direction) {
+        return page.availability()
+                .denial(entry.map(found -> need(found, direction)).orElse(Need.PUT))
+                .getValue();
+    }
+
+    /** Scans the entry only during NOSPACE, because it can be very large. */
+    private Need need(JournalEntry entry, Direction direction) {
+        return page.availability().isOutOfSpace() && UndoRun.onlyDeletes(entry, direction) ? Need.DELETE : Need.PUT;
+    }
+
     @Override
     public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
         page.form(Icon.WARNING, "changes.lost", corrupt.size())
@@ -48,7 +65,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
     @Override
     public void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
         Activity activity = direction == Direction.UNDO ? Activity.UNDO : Activity.REDO;
-        if (!page.safeguard().allows(Need.PUT)) {
+        if (!page.safeguard().allows(need(entry, direction))) {
             return;
         }
         if (entry.single().isPresent()) {

@@ -39,10 +39,9 @@ final class CommandRules {
             AppCommand.COPY_TO,
             AppCommand.DUPLICATE,
             AppCommand.TTL,
-            AppCommand.IMPORT,
-            ChangesTool.UNDO,
-            ChangesTool.REDO);
-    private static final List<AppCommand> DELETES = List.of(AppCommand.DELETE, AppCommand.WRITE);
+            AppCommand.IMPORT);
+    private static final List<AppCommand> DELETES =
+            List.of(AppCommand.DELETE, AppCommand.WRITE, ChangesTool.UNDO, ChangesTool.REDO);
     private static final List<AppCommand> DRAFTS = List.of(AppCommand.EDIT, AppCommand.REPLACE);
     private static final List<AppCommand> READS = List.of(
             AppCommand.HISTORY,

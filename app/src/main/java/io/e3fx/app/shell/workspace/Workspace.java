@@ -73,6 +73,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final MemberDataViewModel memberData;
     private final StaleBanner stale;
     private final ConnectionRecovery recovery;
+    private final Availability availability;
     private final Safeguard safeguard;
     private final WritePermissions permissions;
     private final KeysSplit split;
@@ -98,8 +99,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Settings.Dividers dividers = settingsStore.settings().dividers();
         getStyleClass().add("workspace");
         permissions = new WritePermissions(cluster, context.background());
-        Availability availability =
-                new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
+        availability = new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
         safeguard = new Safeguard(cluster, availability, context, host);
         Page page = new Page(cluster, safeguard, context, host, subscriptions);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
@@ -381,7 +381,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
         List<Key> keys = operations.selectedOrAll();
-        host.showOtherApi().operations.copyFrom(cluster, keys);
+        Workspace other = host.showOtherApi();
+        other.availability.forgetAlarms();
+        other.operations.copyFrom(cluster, keys);
     }
 
     private void copyToCluster(PagesHost host) {

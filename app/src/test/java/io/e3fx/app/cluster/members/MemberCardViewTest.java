@@ -7,9 +7,9 @@ import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -62,7 +62,7 @@ class MemberCardViewTest {
                         FakeMaintenance.member(1, ObservedState.DOWN),
                         Optional.of(process),
                         Optional.empty(),
-                        List.of(MembershipChange.WIPE)),
+                        Map.of()),
                 List.of());
         card.applyCss();
         card.layout();

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Texts;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
@@ -36,11 +37,12 @@ class MemberMenuTest {
     }
 
     @Test
-    void updatesItemsOnlyWhenReopened(FxRobot robot) {
-        robot.interact(() -> menu.show(List.of(MemberCommand.START, MemberCommand.WIPE)));
+    void replacesItemsOnlyWhenReopened(FxRobot robot) {
+        robot.interact(() -> menu.show(List.of(MemberCommand.START, MemberCommand.WIPE), _ -> Optional.empty()));
         robot.clickOn(menu);
-        robot.interact(() -> menu.show(List.of(MemberCommand.STOP, MemberCommand.WIPE)));
+        robot.interact(() -> menu.show(List.of(MemberCommand.STOP, MemberCommand.WIPE), _ -> Optional.empty()));
         assertThat(offered()).containsExactly("START-etcd1", "WIPE-etcd1");
+        assertThat(menu.getItems()).extracting(MenuItem::isDisable).containsExactly(true, false);
         robot.interact(menu::hide);
         robot.clickOn(menu);
         assertThat(offered()).containsExactly("STOP-etcd1", "WIPE-etcd1");
@@ -54,7 +56,7 @@ class MemberMenuTest {
         robot.interact(() -> {
             menu.getScene().getWindow().setX(screen.getWidth() * shareOfScreenWidth);
             menu.getScene().getWindow().setY(screen.getHeight() / 2);
-            menu.show(Collections.nCopies((int) screen.getHeight() / 60, MemberCommand.KILL));
+            menu.show(Collections.nCopies((int) screen.getHeight() / 60, MemberCommand.KILL), _ -> Optional.empty());
         });
         robot.interact(() -> menu.show());
 

@@ -27,11 +27,7 @@ class MembersViewModelTest {
 
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         assertThat(cards).extracting(card -> card.member().name()).containsExactly("etcd3", "f2");
-        assertThat(MemberCommand.possible(
-                        cards.getFirst().process(),
-                        ObservedState.UNSTARTED,
-                        false,
-                        cards.getFirst().changes()))
+        assertThat(MemberCommand.possible(cards.getFirst().process(), ObservedState.UNSTARTED, false))
                 .contains(MemberCommand.START);
         assertThat(model.knownCauses()).containsOnlyKeys("etcd3");
     }

@@ -267,7 +267,7 @@ class HistoryTest {
         }
         ObservedCluster cluster = new ObservedCluster(members, Optional.empty());
         List<Card> cards = cluster.members().stream()
-                .map(member -> new Card(member, Optional.empty(), Optional.empty(), List.of()))
+                .map(member -> new Card(member, Optional.empty(), Optional.empty(), Map.of()))
                 .toList();
         return history.record(
                 new Observation(at(millis), cluster, cards, faults, name -> Optional.ofNullable(commands.get(name))));

@@ -26,6 +26,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import javafx.beans.property.BooleanProperty;
@@ -131,7 +132,7 @@ class TimelineViewTest {
             for (int age = 200; age > 30; age--) {
                 ObservedCluster cluster = cluster(age < 150 ? ObservedState.LEADERLESS : ObservedState.FOLLOWER);
                 List<Card> cards = cluster.members().stream()
-                        .map(member -> new Card(member, Optional.empty(), Optional.empty(), List.of()))
+                        .map(member -> new Card(member, Optional.empty(), Optional.empty(), Map.of()))
                         .toList();
                 model.history()
                         .record(new Observation(

@@ -64,6 +64,13 @@ public final class UndoRun implements Job {
                 .toList();
     }
 
+    /** Whether the undo or redo only deletes, and so needs no space. */
+    public static boolean onlyDeletes(JournalEntry entry, Direction direction) {
+        return entry.items().stream()
+                .filter(item -> isPending(item, direction))
+                .allMatch(item -> item.change().target(direction).isEmpty());
+    }
+
     /** Returns the effects of the undo or redo, assuming no conflicts. */
     public static KeyTally tally(JournalEntry entry, Direction direction) {
         return groups(entry, direction).stream()

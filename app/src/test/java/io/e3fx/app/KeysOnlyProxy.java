@@ -1,0 +1,45 @@
+package io.e3fx.app;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.GrpcChannel;
+import io.e3fx.client.transport.HttpChannel;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.time.Duration;
+
+/** Responds with 405 to v2 watches and member lists. */
+record KeysOnlyProxy(Environment.Network network) implements Environment.Network {
+    @Override
+    public HttpChannel http() {
+        HttpChannel channel = network.http();
+        return new HttpChannel() {
+            @Override
+            public Head send(HttpChannel.Message sent, Duration timeout, BodySubscriber<?> body)
+                    throws IOException, InterruptedException {
+                String target = sent.target().matches(".*(wait=true|/members).*") ? "/missing" : sent.target();
+                Head head = channel.send(
+                        new HttpChannel.Message(sent.endpoint(), sent.method(), target, sent.headers(), sent.body()),
+                        timeout,
+                        body);
+                return target.equals(sent.target()) ? head : new Head(405, head.headers());
+            }
+
+            @Override
+            public void close() {
+                channel.close();
+            }
+        };
+    }
+
+    @Override
+    public GrpcChannel grpc() {
+        return network.grpc();
+    }
+
+    @Override
+    public Socket connect(Endpoint member, Duration timeout) {
+        return new Socket();
+    }
+}

@@ -57,7 +57,7 @@ public final class InMemoryConsensus implements Consensus {
                 : CompletableFuture.completedFuture(apply(command));
     }
 
-    @SuppressWarnings("unchecked") // A batch of one command has that command's outcome.
+    @SuppressWarnings("unchecked") // The only outcome comes from this Command<R>, so it is an R.
     private synchronized <R> Committed<R> apply(Command<R> command) {
         return new Committed<>((R) applyTogether(List.of(command)).getFirst(), applied);
     }

@@ -83,7 +83,7 @@ public interface ShownCluster {
         return RequestText.to(session().access(), endpoint());
     }
 
-    /** The requests for operations on this page's keys. */
+    /** Returns a builder of the v2 or v3 requests that are displayed for key operations. */
     default ApiRequests apiRequests() {
         return ApiRequests.to(session().access());
     }

@@ -142,7 +142,7 @@ public final class Keyspaces implements AutoCloseable {
                 change(all -> all.without(api));
             }
         } catch (EtcdException _) {
-            // Do not mark the API as disabled: a port that serves only gRPC is indistinguishable from an outage.
+            // Only a 404 proves that the API is disabled. This could be a gRPC-only port or an outage.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

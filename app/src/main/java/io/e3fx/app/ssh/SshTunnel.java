@@ -85,7 +85,7 @@ public final class SshTunnel implements Tunnel {
     }
 
     /**
-     * Reconnects immediately if the tunnel is held but down. This may show a prompt, so call it only in response to a
+     * Reconnects immediately if the tunnel is down but in use. This may show a prompt, so call it only in response to a
      * user action.
      */
     public synchronized void retry() {

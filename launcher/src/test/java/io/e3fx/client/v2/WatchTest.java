@@ -63,7 +63,7 @@ class WatchTest {
     }
 
     @Test
-    void reportsPollClosedWithoutEventAsUnavailable() throws Exception {
+    void pollThrowsUnavailableIfMemberClosesWatchWithoutEvent() throws Exception {
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "");

@@ -15,7 +15,7 @@ final class ReadCountsTest {
     }
 
     @Test
-    void countsReadsSinceStartByDepth() {
+    void countsRecursiveAndPlainReadsSeparatelySinceStartup() {
         ReadCounts counts = new ReadCounts(new ReadCounts.Reading(10, 20));
         counts.found(ReadCounts.Depth.TREE);
         counts.missed(ReadCounts.Depth.TREE);

@@ -48,7 +48,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void firstWriteConsumesFourExtraIndexes() {
+    void firstAuthChangeUsesFourExtraIndexesToInitializeAuthStore() {
         V2AuthRun first = V2AuthRun.untouched().withUser("a");
         assertThat(first.indexesTaken()).isEqualTo(5);
 

@@ -17,8 +17,8 @@ import javafx.util.Subscription;
 /**
  * Restores and persists the drafts of one cluster for all pages that show it. Edits reach the disk after a short delay,
  * so they survive a crash. A key has at most one draft: while one page owns it, no other page can edit the key. When a
- * page closes, its drafts move to another page, or wait for the next one to open. Confined to the FX thread, except for
- * writing.
+ * page closes, its drafts move to another page, or wait for the next one to open. Confined to the FX thread; disk
+ * writes run in the background.
  */
 final class DraftStore {
 

@@ -186,13 +186,13 @@ public final class TreeLines {
         return new TreeLine(new TreeRow.Node(entry, status), depth, state);
     }
 
-    /** Returns the last expanded directory whose lines start at or before this index, or -1 if there is none. */
-    private static int openedBefore(Section section, int left) {
+    /** Returns the position in {@code opened()} of the last directory that starts at or before the line, or -1. */
+    private static int openedBefore(Section section, int line) {
         int low = -1;
         int high = section.opened().size() - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (section.opened().get(middle).start() <= left) {
+            if (section.opened().get(middle).start() <= line) {
                 low = middle;
             } else {
                 high = middle - 1;

@@ -222,7 +222,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 : Optional.of(V3Rejection.INVALID_AUTH_TOKEN);
     }
 
-    /** Returns this member's state, after catching up if the call's token is newer than that state. */
+    /** Returns the applied state, once this member has applied the entries that the auth token depends on. */
     private CompletableFuture<Applied> stateForToken(Call call) {
         Applied applied = member.consensus().applied();
         return callers.isAhead(call, applied.state().v3Auth())

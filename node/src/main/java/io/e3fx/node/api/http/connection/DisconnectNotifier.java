@@ -8,8 +8,8 @@ import org.eclipse.jetty.server.Request;
 public interface DisconnectNotifier {
 
     /**
-     * Returns the request's connection. Empty if its end point does not support detection, and for HTTP/2, which keeps
-     * reading and notifies its requests itself.
+     * Returns the notifier for the request's connection, or empty if it cannot detect disconnects. Always empty for
+     * HTTP/2, where Jetty reports them itself.
      */
     static Optional<DisconnectNotifier> of(Request request) {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {

@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.health.MemberComparisonTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.client.ApiVersion;
@@ -189,6 +190,73 @@ class AvailabilityWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(10));
         driver.expect("an amber chip", () -> driver.count(".member-chip.degraded") == 1);
         driver.expect("the event", () -> driver.showsPartly("m3: Not responding"));
+    }
+
+    @Test
+    void newestRevisionHasNoNextChangeAndNothingToRestore() {
+        List<String> buttons = List.of("#revision-next", "#revision-restore");
+        connect();
+        driver.reveal("/app/a");
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.expect("the bar", () -> driver.showsPartly("Drag the slider"));
+        assertThat(buttons).noneMatch(driver::isUsable);
+
+        put("/app/a", "third");
+        driver.expect("both buttons", () -> buttons.stream().allMatch(driver::isUsable));
+    }
+
+    @Test
+    void comparingMembersNeedsOneThatResponds() {
+        cluster = kit.cluster(3);
+        connect();
+        cluster.member("m2").kill();
+        cluster.member("m3").kill();
+        driver.advance(Duration.ofSeconds(20));
+        assertThat(driver.menuItem(MemberComparisonTool.OPEN).isDisable()).isFalse();
+
+        cluster.member("m1").kill();
+        driver.advance(Duration.ofSeconds(20));
+        assertThat(driver.menuItem(MemberComparisonTool.OPEN).isDisable()).isTrue();
+    }
+
+    @Test
+    void permanentKeyHasNoTtlToRemove() {
+        connect();
+        driver.reveal("/app/a");
+        driver.choose(AppCommand.TTL);
+        driver.expect("the dialog", () -> driver.isUsable("#ttl-dialog-set"));
+        assertThat(driver.isUsable("#ttl-dialog-remove")).isFalse();
+    }
+
+    @Test
+    void detailsFollowTheServerDuringAConflict() {
+        cluster.put("/app/a", "leased", cluster.grantLease(Duration.ofMinutes(10)));
+        startDraft();
+        driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
+
+        put("/app/a", "theirs");
+        driver.expect("no TTL", () -> driver.count("#no-lease") == 1 && !driver.isUsable("#ttl-remove"));
+
+        cluster.delete("/app/a");
+        driver.expect("no key", () -> driver.count("#ttl-set") == 0);
+    }
+
+    @Test
+    void deleteButtonAndMenuAgreeDuringADraft() {
+        startDraft();
+        assertThat(enabledWrites()).doesNotContain(AppCommand.DELETE);
+        assertThat(driver.isUsable("#delete")).isFalse();
+
+        driver.click("#save");
+        assertThat(enabledWrites()).contains(AppCommand.DELETE);
+        assertThat(driver.isUsable("#delete")).isTrue();
+    }
+
+    private void startDraft() {
+        connect();
+        driver.reveal("/app/a");
+        driver.click("#edit");
+        driver.type("mine");
     }
 
     private void expectRestore(boolean isPermitted) {

@@ -210,6 +210,25 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    void oneRequestMarksChangesBehindLargeValues() {
+        put("/old/a", "1");
+        cluster.deletePrefix("/old/");
+        IntStream.range(0, 1000).forEach(i -> put("/busy", i < 990 ? "" : "x".repeat(900_000)));
+        put("/busy", "");
+        connect();
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("no marks", () -> driver.showsPartly("are not marked"));
+
+        driver.click("#revision-further");
+
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("the marks", () -> rows().contains("old \u22121"));
+        driver.expect("the focus", () -> driver.hasFocus("#revision"));
+    }
+
+    @Test
     void anotherClusterReceivesOnlyCurrentKeysWithTheirTtls() {
         long lease = cluster.grantLease(Duration.ofMinutes(10));
         cluster.put("/a", "old", lease);

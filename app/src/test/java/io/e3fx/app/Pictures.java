@@ -354,7 +354,7 @@ class Pictures {
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
         driver.choose(AppCommand.BROWSE_REVISION);
-        driver.await("time travel", () -> driver.isUsable("#revision-restore"));
+        driver.await("time travel", () -> driver.isUsable("#revision-previous"));
         picture("revision");
         fire("#revision-leave");
         driver.await("the lease", () -> driver.isUsable("#lease"));

@@ -35,6 +35,7 @@ public final class Availability {
         READ_ONLY("problem.readOnly"),
         GUARD("unavailable.guard"),
         OUTAGE("unavailable.outage"),
+        TOTAL_OUTAGE("unavailable.outage"),
         LOGIN("unavailable.login"),
         CORRUPT("health.CORRUPT"),
         NOSPACE("unavailable.noSpace");
@@ -50,6 +51,8 @@ public final class Availability {
     public enum Need {
         SIGN_IN,
         READ,
+        /** A read of each member's own data, which needs no quorum. */
+        READ_MEMBERS,
         /** A change that may work without a quorum, such as maintenance or a raw request. */
         MAINTAIN,
         ACCOUNTS,
@@ -64,6 +67,7 @@ public final class Availability {
             return switch (this) {
                 case SIGN_IN -> obstacle == Obstacle.OUTAGE;
                 case READ -> obstacle == Obstacle.OUTAGE || obstacle == Obstacle.LOGIN;
+                case READ_MEMBERS -> obstacle == Obstacle.TOTAL_OUTAGE;
                 case MAINTAIN -> obstacle == Obstacle.READ_ONLY;
                 case ACCOUNTS -> READ.isBlockedBy(obstacle) || MAINTAIN.isBlockedBy(obstacle);
                 case DRAFT -> EnumSet.range(Obstacle.PAST, Obstacle.GUARD).contains(obstacle);
@@ -160,6 +164,7 @@ public final class Availability {
             // A lost watch is not enough: a proxy may break streams and still forward requests.
             case OUTAGE ->
                 status.isDifferentCluster() || (isGraceOver.get() && (status.lacksQuorum() || membersLackQuorum()));
+            case TOTAL_OUTAGE -> applies(Obstacle.OUTAGE) && members.getValue().upCount() == 0;
             case LOGIN -> status.failure().filter(EtcdException::needsLogin).isPresent();
             case CORRUPT -> hasAlarm(Alarm.Kind.CORRUPT);
             case NOSPACE -> hasAlarm(Alarm.Kind.NOSPACE);

@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
@@ -43,6 +44,7 @@ public final class MemberComparisonTool implements Tool {
                 ID,
                 page.text("replicas.title"),
                 new MemberComparisonView(model, page.session().access()::path, page.context()));
+        commands.denyWhen(OPEN, page.availability().denial(Availability.Need.READ_MEMBERS));
         commands.on(OPEN, () -> {
             page.cluster()
                     .keys()

@@ -73,7 +73,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         setHbarPolicy(ScrollBarPolicy.NEVER);
         subscriptions.add(model.stateProperty()
                 .subscribe(
-                        _ -> mailbox.post(() -> show(model.stateProperty().get().shown(), model.isPast()))));
+                        _ -> mailbox.post(() -> show(model.stateProperty().get().latest(), model.isPast()))));
     }
 
     /** Disables the controls that change the TTL. */

@@ -247,6 +247,15 @@ public sealed interface EditState {
         return this instanceof Viewing viewing ? Optional.of(viewing.node()) : edited().map(base -> base);
     }
 
+    /** The newest known version on the server, which differs from {@link #shown} during a conflict. */
+    default Optional<KeyNode> latest() {
+        return switch (this instanceof Editing editing ? editing.theirs() : new Theirs.Same()) {
+            case Theirs.Same _ -> shown();
+            case Theirs.Changed changed -> Optional.of(changed.node());
+            case Theirs.Removed _ -> Optional.empty();
+        };
+    }
+
     /** The base of the draft, if there is a draft. */
     default Optional<KeyEntry> edited() {
         return switch (this) {

@@ -123,10 +123,15 @@ final class ChangeLog {
         return store.keysAt(revision).countBelow(top).count().keys();
     }
 
-    /** Reads older history regardless of the cost, covering at most {@code needed} revisions. */
+    /** Reads {@code needed} revisions regardless of the cost, up to a limit that doubles with each read. */
     void extend(long needed) {
-        long wanted = Math.min(needed, 2 * Math.max(revisions, isCheap ? KeyHistory.DEFAULT_REVISIONS : 1));
+        long wanted = Math.min(needed, 2 * Math.max(revisions, KeyHistory.DEFAULT_REVISIONS));
         read(wanted, () -> past.log(top, wanted, MAX_CHANGES));
+    }
+
+    /** Reads older history in search of a change at an unknown revision. */
+    void extend() {
+        extend(isCheap ? Long.MAX_VALUE : 2 * Math.max(revisions, 1));
     }
 
     private void read(long wanted, Retries.Call<PastKeys.Log> call) {

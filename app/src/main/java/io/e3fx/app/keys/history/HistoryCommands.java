@@ -60,7 +60,7 @@ public final class HistoryCommands {
                 .on(AppCommand.PREVIOUS_CHANGE, () -> travel.step(-1))
                 .on(AppCommand.NEXT_CHANGE, () -> travel.step(1))
                 .enableWhen(AppCommand.PREVIOUS_CHANGE, isPast)
-                .enableWhen(AppCommand.NEXT_CHANGE, isPast)
+                .enableWhen(AppCommand.NEXT_CHANGE, travel.stateProperty().map(TimeTravelViewModel.State::hasNewer))
                 .enableWhen(
                         AppCommand.RESTORE_KEYS,
                         Bindings.createBooleanBinding(
@@ -77,6 +77,7 @@ public final class HistoryCommands {
             return isSnapshot;
         }
         return state.isShown()
+                && (isSnapshot || state.hasNewer())
                 && !state.isCompacted()
                 && !cluster.keys().selectedKeys().isEmpty();
     }

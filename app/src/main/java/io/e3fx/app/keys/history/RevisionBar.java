@@ -51,7 +51,11 @@ final class RevisionBar extends VBox {
                 model.moveTo(Math.round(value.doubleValue()));
             }
         });
-        further = new Controls(texts, "past").button("further", Icon.SEARCH, model::searchFurther);
+        further = new Controls(texts, "past").button("further", Icon.SEARCH, () -> {
+            // The button is about to be hidden.
+            focus();
+            model.searchFurther();
+        });
         oldest = ui.button(
                 "oldest",
                 Icon.HISTORY,

@@ -34,6 +34,10 @@ final class TimeTravelViewModel {
      * @param isShown whether the page displays that revision
      */
     record State(long revision, long oldest, long newest, boolean isShown, String message, boolean canSearch) {
+        boolean hasNewer() {
+            return revision > 0 && revision < newest;
+        }
+
         boolean isCompacted() {
             return revision > 0 && revision < oldest;
         }
@@ -129,8 +133,12 @@ final class TimeTravelViewModel {
     }
 
     void searchFurther() {
-        // Read one percent more than needed, because the cluster keeps adding revisions.
-        log.extend(pendingStep == 0 ? Math.ceilDiv((newest - revision + 1) * 101, 100) : Long.MAX_VALUE);
+        if (log.hasChangesAfter(revision)) {
+            log.extend();
+        } else {
+            // Read one percent more than needed, because the cluster keeps adding revisions.
+            log.extend(Math.ceilDiv((newest - revision + 1) * 101, 100));
+        }
         publish("");
     }
 

@@ -340,11 +340,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    private void askTtl(List<Key> paths, boolean canExtend) {
+    private void askTtl(List<Key> paths, boolean hasTtl) {
         TtlDialog.show(
                 host.window(),
                 paths,
-                canExtend,
+                hasTtl,
                 cluster.session().has(Trait.SILENT_REFRESH),
                 context.texts(),
                 (change, notice) -> changeTtl(paths, change, notice));

@@ -24,11 +24,11 @@ final class TtlDialog {
 
     private TtlDialog() {}
 
-    /** Shows the dialog for at least one path. {@code canExtend} is whether any of them expires. */
+    /** Shows the dialog for at least one path. {@code hasTtl} is whether any of them expires. */
     static void show(
             Window owner,
             List<Key> paths,
-            boolean canExtend,
+            boolean hasTtl,
             boolean hasSilentRefresh,
             Texts texts,
             BiConsumer<Change, Notice> decided) {
@@ -38,7 +38,8 @@ final class TtlDialog {
         RadioButton remove = ui.named("remove", new RadioButton());
         new ToggleGroup().getToggles().addAll(set, extend, remove);
         set.setSelected(true);
-        extend.setDisable(!canExtend);
+        extend.setDisable(!hasTtl);
+        remove.setDisable(!hasTtl);
         TextField time = ui.id("time", new TextField());
         time.setPromptText(texts.get("ttl.prompt"));
         time.disableProperty().bind(remove.selectedProperty());

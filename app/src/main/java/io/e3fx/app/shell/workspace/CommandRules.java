@@ -4,6 +4,7 @@ import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.Selection;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability;
@@ -162,6 +163,14 @@ final class CommandRules {
                 state.map(now -> now.shown().flatMap(KeyNode::value).isPresent()),
                 AppCommand.EDIT,
                 AppCommand.COPY_VALUE);
+        ObservableValue<Selection> selection = cluster.keys().selectionProperty();
+        require(
+                computed(
+                        () -> state.getValue().typed().isEmpty()
+                                || selection.getValue().keys().size() > 1,
+                        state,
+                        selection),
+                AppCommand.DELETE);
         require(state.map(now -> now instanceof EditState.Editing), AppCommand.REVERT);
         require(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()), AppCommand.COMPARE);
         require(state.map(now -> now instanceof EditState.Editing editing && editing.canSave()), AppCommand.SAVE);

@@ -162,7 +162,7 @@ class AuthWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#accounts-password"));
         driver.type("s3cre");
         driver.click("#dialog-action");
-        driver.expect("no tab is opened", () -> driver.showsPartly("Check the user name, the password"));
+        driver.expect("no tab is opened", () -> driver.showsPartly("user name or password is incorrect"));
         driver.enter("#accounts-password", "s3cret");
         driver.click("#dialog-action");
         driver.expect(

@@ -83,7 +83,7 @@ class TimelineWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(10));
         driver.expect(
                 "the fault and a gap",
-                () -> lists("Partition injected on " + successor) && lists("No writes for at least .* s"));
+                () -> lists("Isolation injected on " + successor) && lists("No writes for at least .* s"));
         driver.expect(
                 "the command is done",
                 () -> !driver.workspace().members().actions().isBusy());

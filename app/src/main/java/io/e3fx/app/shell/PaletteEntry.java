@@ -68,16 +68,17 @@ record PaletteEntry(String group, String title, String keys, boolean isEnabled, 
     }
 
     /**
-     * Returns the entries that contain every typed word. Titles that start with the typed text come first, followed by
-     * titles that contain it.
+     * Returns the entries that contain every typed word. An exact title comes first, then titles that start with the
+     * typed text, then titles that contain it.
      */
     static List<PaletteEntry> matching(List<PaletteEntry> entries, String typed) {
         String wanted = typed.strip().toLowerCase(Locale.ROOT);
         List<String> words = List.of(wanted.split("\\s+"));
         return entries.stream()
                 .filter(entry -> words.stream().allMatch(entry.text()::contains))
-                .sorted(Comparator.comparing(
-                                (PaletteEntry entry) -> !entry.text().startsWith(wanted))
+                .sorted(Comparator.comparing((PaletteEntry entry) ->
+                                !entry.title().replace("\u2026", "").equalsIgnoreCase(wanted))
+                        .thenComparing(entry -> !entry.text().startsWith(wanted))
                         .thenComparing(
                                 entry -> !entry.title().toLowerCase(Locale.ROOT).contains(wanted)))
                 .toList();

@@ -4,10 +4,12 @@ import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.RadioButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -37,6 +39,12 @@ public final class Dialogs {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
                 press.consume();
                 dialog.close();
+            } else if (press.getCode() == KeyCode.ENTER
+                    && !press.isShortcutDown()
+                    && (press.getTarget() instanceof CheckBox || press.getTarget() instanceof RadioButton)) {
+                // These controls treat Enter as a click. Bypass them, so that it reaches the default button.
+                dialog.getDialogPane().fireEvent(press.copyFor(null, dialog.getDialogPane()));
+                press.consume();
             }
         });
         return dialog;

@@ -90,6 +90,7 @@ public abstract class RequestDialog {
         }
         Nodes.style(action, Styles.ACCENT, !destroys);
         Nodes.style(action, Styles.DANGER, destroys);
+        Nodes.style(head, Styles.DANGER, destroys);
     }
 
     /** Focuses the control. If it is the button of a destructive action, focuses Cancel instead. */

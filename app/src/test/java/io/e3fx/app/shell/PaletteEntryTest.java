@@ -35,6 +35,14 @@ class PaletteEntryTest {
     }
 
     @Test
+    void ranksExactTitleFirst() {
+        List<PaletteEntry> entries =
+                PaletteEntry.of(List.of(menu("File", "Import files\u2026", "Import\u2026")), List.of());
+
+        assertThat(PaletteEntry.matching(entries, "import")).containsExactlyElementsOf(entries.reversed());
+    }
+
+    @Test
     void submenusAndOfferedActionsAreSearched() {
         Menu edit = new Menu("Edit", null, menu("Copy as", "etcdctl"));
         List<PaletteEntry> entries =

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.icons.Icon;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 @ExtendWith(FxExtension.class)
@@ -59,6 +64,37 @@ class RequestDialogTest {
         } finally {
             robot.interact(owner::hide);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void enterOnCheckBoxKeepsItAndRunsOnlyHarmlessAction(boolean isDestructive, FxRobot robot) {
+        robot.interact(() -> {
+            Stage owner = new Stage();
+            owner.setScene(new Scene(new Pane(), 900, 600));
+            owner.show();
+            CheckBox box = new CheckBox();
+            RequestDialog dialog = new RequestDialog(owner, Icon.WARNING, "Title", "OK", "Cancel") {
+                @Override
+                protected void send() {
+                    close();
+                }
+            };
+            dialog.append(box);
+            dialog.setDestructive(isDestructive);
+            try {
+                dialog.show();
+                Window window = box.getScene().getWindow();
+                box.requestFocus();
+                box.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
+                box.fireEvent(new KeyEvent(KeyEvent.KEY_RELEASED, "", "", KeyCode.ENTER, false, false, false, false));
+
+                assertThat(box.isSelected()).isFalse();
+                assertThat(window.isShowing()).isEqualTo(isDestructive);
+            } finally {
+                owner.hide();
+            }
+        });
     }
 
     private static double centre(Window window) {

@@ -49,7 +49,7 @@ final class FaultBadge extends HBox {
 
     static String name(InjectedFault fault, Texts texts) {
         String name = switch (fault.kind()) {
-            case PARTITION -> texts.get("fault.partition");
+            case PARTITION -> texts.get(fault.isolates() ? "fault.isolation" : "fault.partition");
             case DELAY -> texts.get("fault.delay", fault.delay().toMillis());
         };
         return fault.isOneWay() ? texts.get("fault.oneWay", name) : name;

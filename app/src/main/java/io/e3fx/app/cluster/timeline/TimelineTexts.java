@@ -75,7 +75,7 @@ record TimelineTexts(Texts texts) {
 
     private String fault(Fault fault) {
         String effect = fault.delay().isZero()
-                ? get("fault.partition")
+                ? get(fault.isPartial() ? "fault.partition" : "fault.isolation")
                 : get("fault.delay", fault.delay().toMillis());
         return fault.isPartial() ? get("fault.partial", effect) : effect;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Parent;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
@@ -47,7 +48,7 @@ public final class MenuItems {
                 .subscribe(isEnabled -> item.setDisable(!isEnabled));
         table.flatMap(commands -> commands.offeredProperty(command))
                 .orElse(true)
-                .subscribe(item::setVisible);
+                .subscribe(isOffered -> show(item, isOffered));
         return item;
     }
 
@@ -104,7 +105,7 @@ public final class MenuItems {
                 item.setVisible(false);
                 separator = hasItems ? Optional.of(item) : Optional.empty();
             } else if (item instanceof Menu submenu) {
-                item.setVisible(tidy(submenu.getItems()));
+                show(item, tidy(submenu.getItems()));
             }
             if (item.isVisible()) {
                 separator.ifPresent(line -> line.setVisible(true));
@@ -112,5 +113,13 @@ public final class MenuItems {
             }
         }
         return hasItems;
+    }
+
+    private static void show(MenuItem item, boolean isVisible) {
+        item.setVisible(isVisible);
+        // JavaFX keeps the column positions that the row was given while it was hidden.
+        if (item.getStyleableNode() instanceof Parent row) {
+            row.requestLayout();
+        }
     }
 }

@@ -148,7 +148,7 @@ class TimelineViewTest {
         });
 
         assertThat(chart.rangeProperty().get()).isEqualTo(Duration.ofMinutes(5));
-        assertThat(chart.getAccessibleText()).contains("a: Leader", "b: Isolated, Partition");
+        assertThat(chart.getAccessibleText()).contains("a: Leader", "b: Isolated, Isolation");
     }
 
     private void poll() {

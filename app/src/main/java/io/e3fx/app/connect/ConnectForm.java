@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The unparsed input of the Connect dialog. Immutable; {@code toString} omits the password.
@@ -169,7 +168,7 @@ public record ConnectForm(
 
     private ConnectionSettings direct() throws InvalidFieldException {
         try {
-            TlsFiles tls = tlsFiles();
+            TlsFiles tls = new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
             List<Endpoint> endpoints = endpoints(tls);
             Optional<Credentials> credentials = credentials();
             AddressMap map = parseMapping(mapping, tls);
@@ -202,26 +201,6 @@ public record ConnectForm(
     @Override
     public String toString() {
         return "ConnectForm[" + addresses + "]";
-    }
-
-    /** Whether every address is among the given {@link ConnectionSettings#places}. */
-    boolean isAt(List<String> places) {
-        try {
-            return endpoints(tlsFiles()).stream()
-                    .allMatch(endpoint -> places.contains(withSshHost(endpoint.toString())));
-        } catch (InvalidFieldException | InvalidPathException _) {
-            return false;
-        }
-    }
-
-    ConnectForm without(WriteCaution caution) {
-        Set<WriteCaution> rest =
-                cautions.stream().filter(each -> each != caution).collect(Collectors.toUnmodifiableSet());
-        return new ConnectForm(addresses, user, password, files, mapping, start, rest, separator, ssh);
-    }
-
-    private TlsFiles tlsFiles() {
-        return new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
     }
 
     private List<Endpoint> endpoints(TlsFiles tls) throws InvalidFieldException {

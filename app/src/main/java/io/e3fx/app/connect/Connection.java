@@ -5,7 +5,6 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -91,12 +90,5 @@ public record Connection(
     /** Returns a copy that is safe to store. */
     public Connection withoutPasswords() {
         return with(form.with("", ""));
-    }
-
-    /** Removes the production mark if every address is among the given {@link ConnectionSettings#places}. */
-    public Connection withoutProductionAt(List<String> places) {
-        return kind == Kind.PRODUCTION && form.isAt(places)
-                ? new Connection(name, group, Kind.OTHER, colour, api, secrets, form.without(WriteCaution.PRODUCTION))
-                : this;
     }
 }

@@ -12,7 +12,6 @@ import io.e3fx.keyspace.formats.UserFiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,17 +20,6 @@ class ConnectionsTest {
 
     private static final Connection A = connection("a", "http://a:1");
     private static final Connection B = connection("b", "http://b:1");
-
-    @Test
-    void productionMarkIsRemovedOnlyWithAllAddresses() {
-        Connection marked = Connection.of(new ConnectForm(
-                "a:1,b:1", "", "", ConnectForm.Files.none(), "", "", Set.of(WriteCaution.values()), '/'));
-        Connection unmarked = marked.withoutProductionAt(List.of("http://a:1", "http://b:1"));
-
-        assertThat(unmarked.kind()).isEqualTo(Connection.Kind.OTHER);
-        assertThat(unmarked.form().cautions()).containsExactly(WriteCaution.READ_ONLY);
-        assertThat(marked.withoutProductionAt(List.of("http://a:1"))).isEqualTo(marked);
-    }
 
     @Test
     void renamedConnectionKeepsItsPosition() {

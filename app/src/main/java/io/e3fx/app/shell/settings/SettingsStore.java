@@ -147,9 +147,6 @@ public final class SettingsStore {
 
     public void unmarkProduction(List<String> addresses) {
         clusters.set(clusters.get().withoutProduction(addresses));
-        connections.set(connections.get().stream()
-                .map(saved -> saved.withoutProductionAt(addresses))
-                .toList());
     }
 
     /** Saves the window's position and size. */

@@ -48,6 +48,7 @@ import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TokenSigner;
+import io.e3fx.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -268,7 +269,7 @@ final class Node implements AutoCloseable {
                 V3Limits.leaseSeconds(config.cluster().electionTimeout()),
                 config.cluster().maxLearners());
         WatchSettings watching = new WatchSettings(
-                v3.progressInterval(), config.cluster().electionTimeout().multipliedBy(3));
+                v3.progressInterval(), Durations.times(config.cluster().electionTimeout(), 3));
         Rpcs methods = V3Api.methods(
                 member,
                 consensus.memberChanges(),

@@ -30,10 +30,12 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A cluster on this machine, with one process per member and persistent data. Thread-safe.
@@ -63,6 +65,7 @@ public final class LocalCluster implements AutoCloseable {
     private final ExecutorService deliveries =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
     private volatile boolean stopsEvenIfDetached;
 
     // Guarded by the lock on the members map. The layout field may be read without the lock.
@@ -213,7 +216,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Waits for the given members to become ready, fail or time out. */
     void awaitStart(List<NodeProcess> started, Duration gracePeriod, Duration deadline) throws InterruptedException {
-        new StartWait(started, this::quorum, this::emit).await(gracePeriod, deadline);
+        new StartWait(started, this::quorum, this::emit, nextChange::get).await(gracePeriod, deadline);
+        // The caller's report must not overtake the events that ended the wait.
+        CountDownLatch delivered = new CountDownLatch(1);
+        try {
+            deliveries.execute(delivered::countDown);
+            delivered.await();
+        } catch (RejectedExecutionException _) {
+            // The cluster was closed, which delivers the pending events.
+        }
     }
 
     /** Returns the client endpoints of the members that are running and not paused. */
@@ -341,6 +352,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         // Forbid further starts first, so that no other thread can restart a member after it is stopped.
         all().forEach(NodeProcess::retire);
+        signalChange();
         handler.close();
         ownerPort.close();
         housekeeping.close();
@@ -424,10 +436,17 @@ public final class LocalCluster implements AutoCloseable {
 
     private void watchLeader() {
         try {
-            new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::endpoints, this::leaderFound);
+            new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
         } catch (InterruptedException _) {
             // The cluster was closed.
         }
+    }
+
+    private List<Endpoint> servingEndpoints() {
+        return all().stream()
+                .filter(NodeProcess::isServing)
+                .map(process -> process.member().endpoint())
+                .toList();
     }
 
     private void leaderFound(Endpoint leader) {
@@ -450,6 +469,11 @@ public final class LocalCluster implements AutoCloseable {
         }
         // Notify housekeeping last, so that any events that it emits are queued after this event.
         housekeeping.onEvent(event);
+        signalChange();
+    }
+
+    private void signalChange() {
+        nextChange.getAndSet(new CountDownLatch(1)).countDown();
     }
 
     private NodeProcess process(MemberLayout member) {

@@ -12,6 +12,9 @@ import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,8 @@ import java.util.function.Consumer;
 final class NodeProcess {
 
     private static final Duration HEALTH_PAUSE = Duration.ofMillis(50);
+
+    private static final int CONNECT_MILLIS = 1_000;
 
     private final MemberLayout member;
     private final NodeCommand command;
@@ -340,8 +345,8 @@ final class NodeProcess {
                 listening = true;
                 events.accept(new ClusterEvent.Listening(member.name(), member.endpoint()));
             }
-            if (pollUntil(watched, this::isHealthy) && markReady(watched)) {
-                events.accept(new ClusterEvent.Ready(member.name(), member.endpoint()));
+            if (pollUntil(watched, this::isHealthy)) {
+                markReady(watched);
             }
         } catch (InterruptedException e) {
             // Not expected: no other code has a reference to this thread.
@@ -350,6 +355,15 @@ final class NodeProcess {
     }
 
     private boolean responds() throws EtcdException, InterruptedException {
+        // A refused connection costs much less than a failed request, and the starting members need the CPU.
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(
+                            member.endpoint().host(), member.ports().clientPort()),
+                    CONNECT_MILLIS);
+        } catch (IOException _) {
+            return false;
+        }
         health.version();
         return true;
     }
@@ -380,13 +394,11 @@ final class NodeProcess {
         return false;
     }
 
-    private synchronized boolean markReady(ProcessHandle watched) {
-        boolean isStarting = status instanceof ProcessState.Starting;
-        if (!watched.isAlive() || isStopRequested || !isStarting) {
-            return false;
+    private synchronized void markReady(ProcessHandle watched) {
+        if (watched.isAlive() && !isStopRequested && status instanceof ProcessState.Starting) {
+            setStatus(new ProcessState.Running(watched.pid()));
+            events.accept(new ClusterEvent.Ready(member.name(), member.endpoint()));
         }
-        setStatus(new ProcessState.Running(watched.pid()));
-        return true;
     }
 
     private void unguard() {

@@ -4,6 +4,8 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,13 +15,16 @@ import java.util.function.Supplier;
  *
  * @param quorum supplies the current quorum of the whole cluster
  * @param events is notified periodically of the members that are still starting
+ * @param nextChange supplies a latch that opens when a member next changes its state
  */
-record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<ClusterEvent> events) {
+record StartWait(
+        List<NodeProcess> members,
+        Supplier<Quorum> quorum,
+        Consumer<ClusterEvent> events,
+        Supplier<CountDownLatch> nextChange) {
 
     /** An effectively infinite deadline. */
     static final Duration NO_TIMEOUT = Duration.ofDays(365);
-
-    private static final Duration PAUSE = Duration.ofMillis(100);
 
     /**
      * How often to report members that are still starting. A normal three-member start takes less time than this, even
@@ -43,6 +48,7 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
         long end = begin + deadline.toNanos();
         boolean isServed = false;
         while (true) {
+            CountDownLatch change = nextChange.get();
             List<NodeProcess> starting =
                     members.stream().filter(NodeProcess::isStarting).toList();
             long now = System.nanoTime();
@@ -58,7 +64,7 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
                 starting.forEach(process -> events.accept(
                         new ClusterEvent.StillStarting(process.member().name())));
             }
-            Thread.sleep(PAUSE);
+            var _ = change.await(Math.min(end - now, nextReport - now), TimeUnit.NANOSECONDS);
         }
     }
 

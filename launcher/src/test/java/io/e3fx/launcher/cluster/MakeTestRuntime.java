@@ -22,7 +22,6 @@ public final class MakeTestRuntime {
             # Only in tests: compile less, and later.
             -XX:TieredStopAtLevel=1
             -XX:-AOTReplayTraining
-            -XX:Tier0InvokeNotifyFreqLog=7
             """;
 
     /** A short training run, which only has to load the classes, because tests do not use the method profiles. */

@@ -1,6 +1,7 @@
 package io.e3fx.text;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,13 +22,27 @@ public final class Durations {
         if (!WHOLE.matcher(text).matches()) {
             return Optional.empty();
         }
+
         long nanos = PART.matcher(text)
                 .results()
-                .map(part -> new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanos(part.group(2)))))
-                .reduce(BigDecimal.ZERO, BigDecimal::add)
-                .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                .map(part -> nanos(part.group(1), part.group(2)))
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
                 .longValue();
         return Optional.of(Duration.ofNanos(text.startsWith("-") ? -nanos : nanos));
+    }
+
+    /** Like {@link Duration#multipliedBy}, but does not load BigDecimal, whose initializer slows down a program's start. */
+    public static Duration times(Duration duration, long factor) {
+        return Duration.ofSeconds(
+                Math.multiplyExact(duration.toSeconds(), factor), Math.multiplyExact(duration.toNanosPart(), factor));
+    }
+
+    private static BigInteger nanos(String number, String unit) {
+        int decimals = number.contains(".") ? number.length() - number.indexOf('.') - 1 : 0;
+        return new BigInteger(number.replace(".", ""))
+                .multiply(BigInteger.valueOf(nanos(unit)))
+                .divide(BigInteger.TEN.pow(decimals));
     }
 
     private static long nanos(String unit) {

@@ -7,6 +7,7 @@ import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.Origin;
 import io.e3fx.node.tls.PeerTls;
+import io.e3fx.text.Durations;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,8 +92,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     public record Timing(Duration heartbeat, Duration election) {
         /** Returns the maximum election timeout. */
         public Duration longestElection() {
-            // Avoid Duration.multipliedBy: it loads BigDecimal, which takes a tenth of a member's startup time.
-            return election.plus(election);
+            return Durations.times(election, 2);
         }
 
         /** Returns the timeout for append requests and heartbeats. */

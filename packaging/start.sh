@@ -1,5 +1,5 @@
-# Starts the programs of e3fx. Read by ./e3fx, which builds them first, and by the command of an installation; both say
-# where the jars are (lib) and which Java runs them (java).
+# Starts the programs of e3fx. Sourced by ./e3fx and by the installed command, which both set $lib (the directory of the
+# jars) and $java.
 
 fail() {
     printf 'e3fx: %s\n' "$1" >&2
@@ -20,19 +20,29 @@ check_display() {
     fail "the app needs the GTK 3 library (libgtk-3.so.0; Debian: apt install libgtk-3-0); to start a cluster without the app, run: $0 up"
 }
 
-# Java names files by the locale. That of C, which cron and containers have, knows ASCII alone.
+# Java encodes file names in the locale's charset. The C locale, common in cron and containers, supports only ASCII.
 case $(locale charmap 2>/dev/null) in
     ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;
 esac
 
-# Becomes a program with the window's libraries: options of the JVM, the class, its arguments.
-window() {
-    # In the same order each time: the JVM passes a cache over that was made with another class path.
+# Runs Java with the jars of the app and the command line. Takes JVM options, the main class and its arguments.
+exec_java() {
+    # In the same order each time: the JVM ignores an AOT cache that was made with another class path.
     jars=$(LC_ALL=C && printf '%s:' "$lib"/app/*.jar)
-    set -- -cp "${jars%:}" "-De3fx.node.lib=$lib/node" "$@"
-    # The Java of an installation has JavaFX.
+    # By default, an exiting JVM waits 300 ms for threads that are blocked in a system call.
+    exec "$java" -XX:UserThreadWaitAttemptsAtExit=0 -cp "${jars%:}" "-De3fx.node.lib=$lib/node" "$@"
+}
+
+# Commands need no locale data, and picocli need not search the jars for Groovy.
+command_line() {
+    exec_java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+        -Djava.locale.providers=FALLBACK -Dpicocli.disable.closures=true "-De3fx.build=${built:-}" "$@"
+}
+
+window() {
+    # The runtime of an installation already includes JavaFX.
     [ -d "$lib/javafx" ] && set -- "--module-path=$lib/javafx" "$@"
-    exec "$java" --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED \
+    exec_java --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED \
         -XX:+UseG1GC -XX:MaxGCPauseMillis=50 "$@"
 }
 
@@ -46,7 +56,11 @@ train_app_cache() {
     return "$status"
 }
 
-# Becomes the program that the first word names: the window without one, a member, or the command line.
+train_command_cache() {
+    (command_line "-XX:AOTCacheOutput=$lib/app/command.aot" io.e3fx.launcher.cli.CommandTrainingRun)
+}
+
+# Runs the program that the first argument selects: the app (the default), a member or the command line.
 start() {
     case ${1:-app} in
         app)
@@ -64,8 +78,10 @@ start() {
             exec "$java" "@$lib/node/jvm.options" "$@"
             ;;
         *)
-            exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-                -cp "$lib/app/*" "-De3fx.node.lib=$lib/node" "-De3fx.build=${built:-}" io.e3fx.launcher.cli.Main "$@"
+            set -- io.e3fx.launcher.cli.Main "$@"
+            # The JVM would report an outdated cache on standard output, where scripts expect the command's result.
+            [ -r "$lib/app/command.aot" ] && set -- "-XX:AOTCache=$lib/app/command.aot" '-Xlog:aot*=off,cds*=off' "$@"
+            command_line "$@"
             ;;
     esac
 }

@@ -36,10 +36,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -51,6 +53,8 @@ public final class Main {
 
     private static final String CTL = "ctl";
     private static final String ETCDCTL = "etcdctl";
+    private static final String HELP = "help";
+    private static final String COMPLETION = "completion";
 
     private Main() {}
 
@@ -71,7 +75,7 @@ public final class Main {
         }
         CommandLine line;
         try {
-            line = commandLine(console, environment);
+            line = commandLine(console, environment, name);
         } catch (InvalidPathException e) {
             console.err()
                     .println("e3fx: cannot access the data directory " + e.getInput()
@@ -87,16 +91,24 @@ public final class Main {
 
     /** Builds the parser with all subcommands. */
     static CommandLine commandLine(Console console, Map<String, String> environment) {
+        return commandLine(console, environment, HELP);
+    }
+
+    /** Builds only the called subcommand, because each one takes time, unless it is unknown or refers to the others. */
+    private static CommandLine commandLine(Console console, Map<String, String> environment, String called) {
         CommandLine line = new CommandLine(new E3fxCommand(console));
-        CommandLine ctl = Ctl.commandLine(console, environment);
-        ctl.addSubcommand(new HelpCommand(console));
-        addClusterCommands(line, CommandContext.of(console, environment));
-        line.addSubcommand(CTL, ctl);
-        line.addSubcommand(new HelpCommand(console));
-        line.addSubcommand(new VersionCommand(console));
+        Map<String, Supplier<Object>> commands = commands(CommandContext.of(console, environment));
+        boolean needsAll = !commands.containsKey(called) || called.equals(HELP) || called.equals(COMPLETION);
+        commands.forEach((name, command) -> {
+            if (needsAll || name.equals(called)) {
+                line.addSubcommand(name, command.get());
+            }
+        });
         addHelp(line);
-        // etcdctl is added only to appear in help, completion and the manual page. It has its own help options.
-        line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
+        if (needsAll || called.equals(CTL)) {
+            // Help, completion and ctl's fallback to v3 inspect etcdctl's commands. They have their own help options.
+            line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
+        }
         line.getCommandSpec()
                 .addOption(OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
@@ -107,33 +119,42 @@ public final class Main {
         return line;
     }
 
-    private static void addClusterCommands(CommandLine line, CommandContext context) {
-        line.addSubcommand(new UpCommand(context));
-        line.addSubcommand(new DownCommand(context));
-        line.addSubcommand(new CommandLine(new RunCommand(context)).setStopAtPositional(true));
-        line.addSubcommand(new PsCommand(context));
-        line.addSubcommand(new StatusCommand(context));
-        line.addSubcommand(new LsCommand(context));
-        line.addSubcommand(new LogsCommand(context));
+    /** The subcommands by name, in the order of the help. */
+    private static Map<String, Supplier<Object>> commands(CommandContext context) {
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        commands.put("up", () -> new UpCommand(context));
+        commands.put("down", () -> new DownCommand(context));
+        commands.put("run", () -> new CommandLine(new RunCommand(context)).setStopAtPositional(true));
+        commands.put("ps", () -> new PsCommand(context));
+        commands.put("status", () -> new StatusCommand(context));
+        commands.put("ls", () -> new LsCommand(context));
+        commands.put("logs", () -> new LogsCommand(context));
         for (LifecycleCommand.Kind kind : LifecycleCommand.Kind.values()) {
-            line.addSubcommand(kind.commandName(), LifecycleCommand.commandLine(context, kind));
+            commands.put(kind.commandName(), () -> LifecycleCommand.commandLine(context, kind));
         }
-        line.addSubcommand(new LeadCommand(context));
-        line.addSubcommand(new FaultCommands.Isolate(context));
-        line.addSubcommand(new FaultCommands.Slow(context));
-        line.addSubcommand(new FaultCommands.Heal(context));
-        line.addSubcommand(new ExperimentCommand(context));
-        line.addSubcommand(new MembershipCommands.Add(context));
-        line.addSubcommand(new MembershipCommands.Remove(context));
-        line.addSubcommand(new MembershipCommands.Wipe(context));
-        line.addSubcommand(new ResetCommand(context));
-        line.addSubcommand(new SaveCommand(context));
-        line.addSubcommand(new EjectCommand(context));
-        line.addSubcommand(new EnvCommand(context));
-        line.addSubcommand(new BenchCommand(context));
-        line.addSubcommand(new DuCommand(context));
-        line.addSubcommand(new DoctorCommand(context));
-        line.addSubcommand(new CompletionCommand(context));
+        commands.put("lead", () -> new LeadCommand(context));
+        commands.put("isolate", () -> new FaultCommands.Isolate(context));
+        commands.put("slow", () -> new FaultCommands.Slow(context));
+        commands.put("heal", () -> new FaultCommands.Heal(context));
+        commands.put("experiment", () -> new ExperimentCommand(context));
+        commands.put("add", () -> new MembershipCommands.Add(context));
+        commands.put("remove", () -> new MembershipCommands.Remove(context));
+        commands.put("wipe", () -> new MembershipCommands.Wipe(context));
+        commands.put("reset", () -> new ResetCommand(context));
+        commands.put("save", () -> new SaveCommand(context));
+        commands.put("eject", () -> new EjectCommand(context));
+        commands.put("env", () -> new EnvCommand(context));
+        commands.put("bench", () -> new BenchCommand(context));
+        commands.put("du", () -> new DuCommand(context));
+        commands.put("doctor", () -> new DoctorCommand(context));
+        commands.put(COMPLETION, () -> new CompletionCommand(context));
+        commands.put(
+                CTL,
+                () -> Ctl.commandLine(context.console(), context.environment())
+                        .addSubcommand(new HelpCommand(context.console())));
+        commands.put(HELP, () -> new HelpCommand(context.console()));
+        commands.put("version", () -> new VersionCommand(context.console()));
+        return commands;
     }
 
     /** Makes enum values case-insensitive, except in {@code ctl}, which must behave like etcdctl. */

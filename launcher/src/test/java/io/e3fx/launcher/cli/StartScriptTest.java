@@ -48,6 +48,7 @@ class StartScriptTest {
             Files.createDirectories(lib.resolve(part));
         }
         Files.createFile(lib.resolve("node/node-1.jar"));
+        Files.createFile(lib.resolve("app/a.jar"));
         Path pom = Files.createFile(root.resolve("pom.xml"));
         Files.setLastModifiedTime(pom, FileTime.from(Instant.EPOCH));
         Files.writeString(runs.resolve("current"), BUILD);
@@ -68,7 +69,7 @@ class StartScriptTest {
         assertThat(run.err()).isEmpty();
         assertThat(run.out().lines())
                 .contains(
-                        lib.toRealPath() + "/app/*",
+                        lib.toRealPath() + "/app/a.jar",
                         "-De3fx.node.lib=" + lib.toRealPath() + "/node",
                         "-De3fx.build=" + lib.toRealPath().getParent())
                 .endsWith("io.e3fx.launcher.cli.Main", "up", "my cluster", "--json", "it's");
@@ -81,7 +82,7 @@ class StartScriptTest {
         Path relative = Files.createSymbolicLink(elsewhere.resolve("e3fx"), absolute.getFileName());
 
         assertThat(run(relative, "ls").out().lines())
-                .contains(lib.toRealPath() + "/app/*")
+                .contains(lib.toRealPath() + "/app/a.jar")
                 .endsWith("ls");
     }
 
@@ -92,13 +93,24 @@ class StartScriptTest {
         Files.move(folder.resolve("jdk/bin/java"), java.resolve("java"));
         Path command = Files.copy(Path.of("../packaging/linux/e3fx"), installed.resolve("bin/e3fx"));
         Files.copy(Path.of("../packaging/start.sh"), installed.resolve("lib/start.sh"));
+        Files.move(lib.resolve("app"), installed.resolve("lib/app"));
         Path link = Files.createSymbolicLink(folder.resolve("e3fx"), command);
 
         assertThat(run(link, "up", "my cluster").out().lines())
                 .contains(
-                        installed.toRealPath() + "/lib/app/*",
+                        installed.toRealPath() + "/lib/app/a.jar",
                         "-De3fx.node.lib=" + installed.toRealPath() + "/lib/node")
                 .endsWith("io.e3fx.launcher.cli.Main", "up", "my cluster");
+    }
+
+    @Test
+    void startsCommandLineWithAotCacheIfPresent() throws Exception {
+        assertThat(run(script, "ls").out()).doesNotContain("AOTCache");
+
+        Path cache = Files.createFile(lib.resolve("app/command.aot")).toRealPath();
+
+        assertThat(run(script, "ls").out().lines())
+                .containsSubsequence("-XX:AOTCache=" + cache, "io.e3fx.launcher.cli.Main", "ls");
     }
 
     @Test
@@ -120,7 +132,7 @@ class StartScriptTest {
     void startsAppWithAotCacheAndOrderedClassPath() throws Exception {
         environment.put("DISPLAY", ":1");
         Path app = lib.resolve("app").toRealPath();
-        for (String jar : List.of("b.jar", "a.jar", "B.jar")) {
+        for (String jar : List.of("b.jar", "B.jar")) {
             Files.createFile(app.resolve(jar));
         }
         String jars = "\n-cp\n%1$s/B.jar:%1$s/a.jar:%1$s/b.jar\n".formatted(app);

@@ -1,7 +1,6 @@
 package io.e3fx.client.http;
 
 import com.google.protobuf.Message;
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
@@ -16,6 +15,8 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -38,21 +39,38 @@ final class JdkChannel implements HttpChannel {
 
     private final ClientOptions options;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpClient http;
+
     private final Optional<TunnelProxy> proxy;
+
+    /** The clients for http and https. Each is built on first use, because loading TLS and the trust store is slow. */
+    private final Map<Boolean, HttpClient> clients = new HashMap<>();
 
     JdkChannel(ClientOptions options) {
         this.options = options;
-        ClientLimits limits = options.limits();
+        this.proxy = options.tunnel()
+                .map(tunnel -> new TunnelProxy(tunnel, options.limits().connectTimeout()));
+    }
+
+    private synchronized HttpClient client(boolean isSecure) {
+        if (executor.isShutdown()) {
+            throw new RejectedExecutionException();
+        }
+        return clients.computeIfAbsent(isSecure, this::newClient);
+    }
+
+    private HttpClient newClient(boolean isSecure) {
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(limits.connectTimeout())
+                .connectTimeout(options.limits().connectTimeout())
                 .executor(executor);
-        options.tls().ifPresent(builder::sslContext);
-        this.proxy = options.tunnel().map(tunnel -> new TunnelProxy(tunnel, limits.connectTimeout()));
+        if (isSecure) {
+            options.tls().ifPresent(builder::sslContext);
+        } else {
+            builder.sslContext(NoTls.CONTEXT);
+        }
         proxy.ifPresent(builder::proxy);
-        this.http = builder.build();
+        return builder.build();
     }
 
     @Override
@@ -101,7 +119,7 @@ final class JdkChannel implements HttpChannel {
     private <T> Future<HttpResponse<T>> begin(HttpRequest request, HttpResponse.BodySubscriber<T> body)
             throws NotSentException {
         try {
-            return http.sendAsync(request, _ -> body);
+            return client("https".equals(request.uri().getScheme())).sendAsync(request, _ -> body);
         } catch (RejectedExecutionException e) {
             throw new NotSentException("the client is closed", e);
         }
@@ -127,8 +145,8 @@ final class JdkChannel implements HttpChannel {
     }
 
     @Override
-    public void close() {
-        http.shutdownNow();
+    public synchronized void close() {
+        clients.values().forEach(HttpClient::shutdownNow);
         executor.shutdownNow();
         proxy.ifPresent(TunnelProxy::close);
     }

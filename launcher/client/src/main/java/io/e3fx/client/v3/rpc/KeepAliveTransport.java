@@ -54,7 +54,7 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
         }
 
         void schedule() {
-            getHttpClient().getScheduler().schedule(this, idleTimeout.dividedBy(SILENT_INTERVALS));
+            getHttpClient().getScheduler().schedule(this, Duration.ofNanos(idleTimeout.toNanos() / SILENT_INTERVALS));
         }
 
         /** Whether a pending request has an extended timeout, as Defragment does because it may stall the server. */

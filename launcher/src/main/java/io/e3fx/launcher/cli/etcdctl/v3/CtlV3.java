@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -57,18 +58,21 @@ public final class CtlV3 {
     private final String commandName;
     private final Console console;
     private final Map<String, String> environment;
+    private final Predicate<String> isCalled;
     private final CommandLine line;
 
-    private CtlV3(String commandName, Console console, Map<String, String> environment) {
+    /** Only the commands whose name passes {@code isCalled} get their options, which take time to build. */
+    private CtlV3(String commandName, Console console, Map<String, String> environment, Predicate<String> isCalled) {
         this.commandName = commandName;
         this.console = console;
         this.environment = environment;
+        this.isCalled = isCalled;
         this.line = commandLine();
     }
 
     /** Returns the command tree for help and completion. Use {@link #run} to execute a command. */
     public static CommandLine subcommand(String name, Console console, Map<String, String> environment) {
-        return new CtlV3(name, console, environment).line.setCommandName(name);
+        return new CtlV3(name, console, environment, _ -> true).line.setCommandName(name);
     }
 
     /**
@@ -79,12 +83,14 @@ public final class CtlV3 {
      * @param arguments the arguments after the name
      */
     public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
-        return new CtlV3(name, console, environment).line.execute(arguments.toArray(String[]::new));
+        return new CtlV3(name, console, environment, arguments::contains)
+                .line.execute(arguments.toArray(String[]::new));
     }
 
     /** Parses a nested command, such as one line of a transaction. */
     V3Arguments arguments(List<String> words) {
-        ParseResult parsed = commandLine().parseArgs(words.toArray(String[]::new));
+        ParseResult parsed = new CtlV3(commandName, console, environment, words::contains)
+                .line.parseArgs(words.toArray(String[]::new));
         return new V3Arguments(parsed.subcommand(), parsed, environment);
     }
 
@@ -237,9 +243,10 @@ public final class CtlV3 {
                 V3Flag.PREFIX,
                 V3Flag.FROM_KEY);
         add(ctl, "version", "", "Print the version.", this::version);
-        CommandLine help = new CommandLine(new CommandLine.HelpCommand());
+        CommandLine help =
+                new CommandLine(isCalled.test("help") ? new CommandLine.HelpCommand() : CommandSpec.create());
         help.getCommandSpec().usageMessage().header(new String[0]).description("Show help for a command.");
-        ctl.addSubcommand(help);
+        ctl.addSubcommand("help", help);
         configure(ctl);
         return ctl;
     }
@@ -265,11 +272,15 @@ public final class CtlV3 {
         return new CommandLine(withHelp(spec));
     }
 
-    private static void add(
+    private void add(
             CommandLine parent, String name, String words, String description, Action action, V3Flag... flags) {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(action).name(name);
         String synopsis = parent.getCommandSpec().qualifiedName() + " " + name + " [OPTIONS] " + words;
         spec.usageMessage().description(description).customSynopsis(synopsis.strip());
+        if (!isCalled.test(name)) {
+            parent.addSubcommand(name, spec);
+            return;
+        }
         spec.addPositional(PositionalParamSpec.builder()
                 .index("0..*")
                 .arity("0..*")

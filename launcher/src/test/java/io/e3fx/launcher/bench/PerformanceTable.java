@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Updates the table in docs/performance.md with the results of {@link TableBenchmark}. Rows are added by hand and
+ * Updates the tables in docs/performance.md with the results of benchmarks. Rows are added by hand and
  * identified by their first cell.
  */
 final class PerformanceTable {
     private static final Path DOCUMENT = Path.of("..", "docs", "performance.md");
-    private static final String BEGIN = "<!-- Written by TableBenchmark -->";
+    private static final String BEGIN = "<!-- Figures written by the benchmarks -->";
     private static final String END = "<!-- End of it -->";
 
     private PerformanceTable() {}
 
     /** Writes a row with the benchmark results of e3fx and etcd. */
     static void write(String row, BenchResult ours, BenchResult etcd) throws IOException {
-        write(
+        writeCells(
                 row,
                 number("%,.0f", ours.perSecond()),
                 number("%,.0f", etcd.perSecond()),
@@ -32,14 +32,15 @@ final class PerformanceTable {
 
     /** Writes a row with one number each for e3fx and etcd, in the given format. */
     static void write(String row, String format, double ours, double etcd) throws IOException {
-        write(row, number(format, ours), number(format, etcd), number("%.2f", ours / etcd), "", "");
+        writeCells(row, number(format, ours), number(format, etcd), number("%.2f", ours / etcd), "", "");
     }
 
-    private static String number(String format, double number) {
+    static String number(String format, double number) {
         return String.format(Locale.ROOT, format, number);
     }
 
-    private static void write(String row, String... figures) throws IOException {
+    static void writeCells(String row, String... figures) throws IOException {
+        System.out.println(row + " | " + String.join(" | ", figures));
         String text = Files.readString(DOCUMENT);
         int begin = text.indexOf(BEGIN);
         int end = text.indexOf(END);

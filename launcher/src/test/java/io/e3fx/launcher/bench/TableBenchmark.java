@@ -29,7 +29,7 @@ class TableBenchmark {
     private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofSeconds(2));
 
     /** The warm-up per workload, which only the JVM needs. */
-    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    private static final Duration WARM_UP = Duration.ofSeconds(9);
 
     private static final Duration IDLE = Duration.ofMinutes(2);
     private static final int WRITES = 100_000;
@@ -88,17 +88,14 @@ class TableBenchmark {
     }
 
     @Test
-    void measuresStartupAndFirstWritesOfNewCluster() throws Exception {
-        Both seconds = new Both();
+    void measuresFirstWritesOfNewCluster() throws Exception {
         List<BenchResult> ours = new ArrayList<>();
         List<BenchResult> etcd = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (Program program : Program.values()) {
-                long start = System.nanoTime();
                 try (StartedMembers members =
                         StartedMembers.start(program, folder.resolve(program + "-new-" + round))) {
                     HttpConnection.awaitWrite(members.endpoints().getFirst());
-                    seconds.of(program).add(secondsSince(start));
                     awaitAll(members);
                     Endpoint leader = MeasuredCluster.find(ApiVersion.V3, members.endpoints())
                             .leader();
@@ -108,7 +105,7 @@ class TableBenchmark {
                 }
             }
         }
-        seconds.write("new cluster: start to first write, s", "%.2f");
+
         PerformanceTable.write(
                 "new cluster: first 1,000 puts (JSON), 1", BenchResult.median(ours), BenchResult.median(etcd));
     }

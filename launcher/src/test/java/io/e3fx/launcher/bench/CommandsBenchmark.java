@@ -1,0 +1,124 @@
+package io.e3fx.launcher.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.StartedMembers;
+import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Times the commands that a user waits for, and writes their rows in docs/performance.md. The property {@code
+ * e3fx.command} is the path of a built {@code e3fx} script, and {@code e3fx.baseline} that of a release to compare with.
+ */
+@EnabledIfSystemProperty(named = "e3fx.command", matches = ".+")
+class CommandsBenchmark {
+
+    private static final int ROUNDS = 5;
+    private static final String ETCD = "etcd";
+    private static final String UP = "`e3fx up -d`, new cluster";
+    private static final String GET = "`e3fx etcdctl get foo`";
+
+    @TempDir
+    private Path folder;
+
+    /** The seconds of each round, by row and program. */
+    private final Map<String, Map<String, List<Double>>> seconds = new LinkedHashMap<>();
+
+    @Test
+    void timesCommandsBesideEtcdAndTheBaseline() throws Exception {
+        String ours = System.getProperty("e3fx.command");
+        String baseline = System.getProperty("e3fx.baseline", "");
+        for (int round = 0; round < ROUNDS; round++) {
+            timeE3fx(ours);
+            timeEtcd();
+            if (!baseline.isEmpty()) {
+                timeE3fx(baseline);
+            }
+        }
+        for (String row : seconds.keySet()) {
+            double time = median(row, ours).orElseThrow();
+            Optional<Double> before = median(row, baseline);
+            PerformanceTable.writeCells(
+                    row,
+                    Stream.of(Optional.of(time), median(row, ETCD), before, before.map(old -> time / old))
+                            .map(cell -> cell.map(number -> PerformanceTable.number("%.2f", number))
+                                    .orElse(""))
+                            .toArray(String[]::new));
+        }
+    }
+
+    private void timeE3fx(String e3fx) throws Exception {
+        Path home = Files.createTempDirectory(folder, "home");
+        try {
+            add(UP, e3fx, run(home, e3fx, "up", "-d"));
+            Endpoint member = new ClusterHome(home)
+                    .cluster(ClusterName.DEFAULT)
+                    .endpoints()
+                    .getFirst();
+            add("`e3fx ps`", e3fx, run(home, e3fx, "ps"));
+            // The first gRPC request would also time the member's class loading.
+            run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
+            add(GET, e3fx, run(home, e3fx, "etcdctl", "--endpoints=" + member, "get", "foo"));
+            run(home, e3fx, "down");
+            add("`e3fx up -d`, restart", e3fx, run(home, e3fx, "up", "-d"));
+        } finally {
+            run(home, e3fx, "down");
+        }
+        add("`e3fx run -m 1 -- true`", e3fx, run(home, e3fx, "run", "-m", "1", "--", "true"));
+    }
+
+    private void timeEtcd() throws Exception {
+        Path home = Files.createTempDirectory(folder, ETCD);
+        long start = System.nanoTime();
+        try (StartedMembers members = StartedMembers.start(Program.ETCD, home)) {
+            Endpoint member = members.endpoints().getFirst();
+            HttpConnection.awaitWrite(member);
+            add(UP, ETCD, (System.nanoTime() - start) / 1e9);
+            run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
+            add(GET, ETCD, run(home, "etcdctl", "--endpoints=" + member, "get", "foo"));
+        }
+    }
+
+    /** Runs a command that must succeed, and returns its duration in seconds. */
+    private static double run(Path home, String... command) throws Exception {
+        Path output = home.resolve("output");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.startsWith("E3FX"));
+        builder.environment().put("E3FX_HOME", home.toString());
+        long start = System.nanoTime();
+        int status = builder.start().waitFor();
+        long nanos = System.nanoTime() - start;
+        assertThat(status)
+                .as("%s: %s", List.of(command), Files.readString(output))
+                .isZero();
+        return nanos / 1e9;
+    }
+
+    private void add(String row, String program, double time) {
+        seconds.computeIfAbsent(row, _ -> new HashMap<>())
+                .computeIfAbsent(program, _ -> new ArrayList<>())
+                .add(time);
+    }
+
+    private Optional<Double> median(String row, String program) {
+        return seconds.get(row).getOrDefault(program, List.of()).stream()
+                .sorted()
+                .skip(ROUNDS / 2)
+                .findFirst();
+    }
+}

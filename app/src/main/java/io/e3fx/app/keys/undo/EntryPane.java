@@ -147,7 +147,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     /** Shows the value and TTL of the key before or after the change. */
     private final class Side extends VBox {
-        private final Label facts = Nodes.label("", "footer-text");
+        private final Label facts = Nodes.truncating(Nodes.label("", "footer-text"));
         private final TextArea value = FormArea.readOnly("");
         private final Button copy;
         private Bytes whole = Bytes.EMPTY;

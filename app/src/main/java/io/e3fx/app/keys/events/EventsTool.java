@@ -106,6 +106,7 @@ public final class EventsTool implements Tool {
                     followSelected();
                     openPane.run();
                 })
+                .enableWhen(WATCH, cluster.keys().selectedProperty().map(Optional::isPresent))
                 .toggle(
                         WATCH,
                         marked.isMarked(cluster.keys().selectedProperty()),

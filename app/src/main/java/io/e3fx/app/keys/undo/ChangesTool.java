@@ -94,6 +94,11 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                         page.availability().denial(Need.PUT));
         commands.denyWhen(UNDO, undoDenial);
         commands.denyWhen(REDO, redoDenial);
+        Stream.of(UNDO, REDO)
+                .forEach(command ->
+                        commands.denyWhen(command, page.availability().denial(Need.DELETE)));
+        commands.enableWhen(UNDO, journal.map(now -> now.nextUndo().isPresent()))
+                .enableWhen(REDO, journal.map(now -> now.nextRedo().isPresent()));
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         EditorViewModel editor = page.cluster().editor();

@@ -1,11 +1,9 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
-import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability;
 import io.e3fx.app.page.Availability.Need;
@@ -41,8 +39,7 @@ final class CommandRules {
             AppCommand.DUPLICATE,
             AppCommand.TTL,
             AppCommand.IMPORT);
-    private static final List<AppCommand> DELETES =
-            List.of(AppCommand.DELETE, AppCommand.WRITE, ChangesTool.UNDO, ChangesTool.REDO);
+    private static final List<AppCommand> DELETES = List.of(AppCommand.DELETE, AppCommand.WRITE);
     private static final List<AppCommand> DRAFTS = List.of(AppCommand.EDIT, AppCommand.REPLACE);
     private static final List<AppCommand> READS = List.of(
             AppCommand.HISTORY,
@@ -133,8 +130,7 @@ final class CommandRules {
                 AppCommand.COPY_CURL,
                 AppCommand.COPY_ETCDCTL,
                 AppCommand.COPY_HTTPIE,
-                SearchTool.BOOKMARK,
-                EventsTool.WATCH);
+                SearchTool.BOOKMARK);
         require(
                 computed(
                         () -> keys.selectionProperty().get().keys().size() > 1
@@ -174,16 +170,6 @@ final class CommandRules {
         require(state.map(now -> now instanceof EditState.Editing), AppCommand.REVERT);
         require(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()), AppCommand.COMPARE);
         require(state.map(now -> now instanceof EditState.Editing editing && editing.canSave()), AppCommand.SAVE);
-        require(
-                cluster.changes()
-                        .journalProperty()
-                        .map(journal -> journal.nextUndo().isPresent()),
-                ChangesTool.UNDO);
-        require(
-                cluster.changes()
-                        .journalProperty()
-                        .map(journal -> journal.nextRedo().isPresent()),
-                ChangesTool.REDO);
     }
 
     private void require(ObservableValue<Boolean> condition, AppCommand... affected) {

@@ -6,7 +6,7 @@ import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -31,7 +31,7 @@ import javafx.util.Duration;
  */
 public final class AotTrainingRun extends Application {
 
-    private static final Key KEY = Key.of("/config/checkout/database");
+    private static final TreePath KEY = TreePath.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
 
     /** Limits the training run to one minute. Giving up is safe, because the app can start without the cache. */
@@ -86,7 +86,7 @@ public final class AotTrainingRun extends Application {
 
     private void browseKeys() {
         when(
-                page -> hasRead(page, Key.ROOT)
+                page -> hasRead(page, TreePath.ROOT)
                         && page.commands()
                                 .enabledProperty(AppCommand.LOAD_SAMPLES)
                                 .get(),
@@ -95,14 +95,14 @@ public final class AotTrainingRun extends Application {
                 page -> page.keys()
                         .treeProperty()
                         .get()
-                        .entry(Key.of("/config"))
+                        .entry(TreePath.of("/config"))
                         .isPresent(),
                 page -> page.keys().reveal(KEY));
         when(page -> page.editor().stateProperty().get().shown().isPresent(), page -> page.run(SearchTool.OPEN));
         then(page -> page.run(EventsTool.OPEN));
     }
 
-    private static boolean hasRead(Workspace page, Key key) {
+    private static boolean hasRead(Workspace page, TreePath key) {
         return page.keys().treeProperty().get().directory(key).isPresent();
     }
 

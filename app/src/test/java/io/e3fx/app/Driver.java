@@ -7,8 +7,8 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -147,10 +147,10 @@ abstract class Driver {
     }
 
     boolean isInTree(String path) {
-        return isInTree(Key.of(path));
+        return isInTree(TreePath.of(path));
     }
 
-    boolean isInTree(Key path) {
+    boolean isInTree(TreePath path) {
         return workspace().keys().treeProperty().get().entry(path).isPresent();
     }
 
@@ -167,10 +167,10 @@ abstract class Driver {
     }
 
     void reveal(String path) {
-        reveal(Key.of(path));
+        reveal(TreePath.of(path));
     }
 
-    void reveal(Key path) {
+    void reveal(TreePath path) {
         robot.interact(() -> {
             ((ToolPanes) workspace().getCenter()).showKeys();
             workspace().keys().reveal(path);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -170,7 +170,7 @@ class FindWindowTest extends KitWindow {
         put("/app/one/below", "kept");
         driver.robot()
                 .interact(() ->
-                        driver.workspace().keys().reveal(Key.of("/app/one").own()));
+                        driver.workspace().keys().reveal(TreePath.of("/app/one").own()));
         driver.settle();
         driver.choose(AppCommand.EXPORT);
         Path file = home.resolve("one.json");

@@ -11,9 +11,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class HealthWindowTest extends KitWindow {
 
         driver.robot().interact(() -> wiring.window().openRemote(access));
         KeyAccess keys = driver.workspace().cluster().access();
-        Future<KeyAccess.Lookup> forPlans = kit.clock().submit(() -> keys.list(Key.of("/app/who"), Listing.NONE));
+        Future<KeyAccess.Lookup> forPlans = kit.clock().submit(() -> keys.list(TreePath.of("/app/who"), Listing.NONE));
         var check = kit.clock().submit(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
         driver.advance(Duration.ofSeconds(20));
         assertThat(check.resultNow().failure()).contains(new ConnectionFinding.NoQuorum());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.LineFlow;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class LargeDirectoryTest extends KitWindow {
         }
         connect();
         driver.reveal("/big");
-        driver.robot().interact(() -> driver.workspace().cluster().keys().open(Key.of("/big")));
+        driver.robot().interact(() -> driver.workspace().cluster().keys().open(TreePath.of("/big")));
         for (String list : List.of("#key-tree", "#directory-table")) {
             driver.expect("the first value", () -> texts(list).contains("value 0"));
             driver.expect("its TTL", () -> texts(list).stream().anyMatch(text -> text.startsWith("2 h")));

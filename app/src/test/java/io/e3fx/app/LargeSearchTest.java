@@ -6,7 +6,7 @@ import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.testkit.Hold;
@@ -99,7 +99,7 @@ class LargeSearchTest extends KitWindow {
                         .setText(last.substring(1)));
         driver.click("#search-place");
         driver.expect("the last key", () -> hits().size() == 1);
-        driver.robot().clickOn(driver.label(Key.of(last).label()));
+        driver.robot().clickOn(driver.label(TreePath.of(last).label()));
         driver.expect("the key is opened", () -> driver.value().equals(value(all - 1)));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }

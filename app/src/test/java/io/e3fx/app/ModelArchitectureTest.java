@@ -12,11 +12,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
@@ -122,9 +122,9 @@ class ModelArchitectureTest {
             .and()
             .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
             .should()
-            .callMethod(Key.class, "isOwn")
+            .callMethod(TreePath.class, "isOwn")
             .orShould()
-            .callMethod(Key.class, "own");
+            .callMethod(TreePath.class, "own");
 
     @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()

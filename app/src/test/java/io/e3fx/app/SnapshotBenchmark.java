@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;
@@ -151,9 +151,13 @@ class SnapshotBenchmark {
         public static void main(String[] arguments) throws IOException, EtcdException, InterruptedException {
             long startedAt = System.nanoTime();
             try (SnapshotSession session =
-                    SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, Scheduler.SYSTEM, _ -> {})) {
+                    SnapshotSession.open(Path.of(arguments[0]), TreePath.SLASH, Scheduler.SYSTEM, _ -> {})) {
                 double opened = secondsSince(startedAt);
-                for (Key path : List.of(Key.ROOT, Key.of("/services"), Key.of("/services/group-0"), Key.of(key(0)))) {
+                for (TreePath path : List.of(
+                        TreePath.ROOT,
+                        TreePath.of("/services"),
+                        TreePath.of("/services/group-0"),
+                        TreePath.of(key(0)))) {
                     assertThat(session.keys().list(path, new Children()).node()).isPresent();
                 }
                 double listed = secondsSince(startedAt);

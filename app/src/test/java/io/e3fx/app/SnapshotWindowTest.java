@@ -8,8 +8,8 @@ import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class SnapshotWindowTest extends KitWindow {
 
         driver.reveal("/app");
         driver.expect(
-                "the selection", () -> driver.workspace().keys().selectedKeys().equals(List.of(Key.of("/app"))));
+                "the selection", () -> driver.workspace().keys().selectedKeys().equals(List.of(TreePath.of("/app"))));
         driver.click("#snapshot-restoreKeys");
         driver.expect(
                 "the preview",
@@ -192,7 +192,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.advance(Duration.ofMillis(400));
         driver.expect("the hit", () -> driver.shows("revoked") && driver.showsPartly("1 match"));
         driver.press(KeyCode.ESCAPE);
-        driver.reveal(Key.ROOT);
+        driver.reveal(TreePath.ROOT);
         driver.expect(
                 "the root",
                 () -> driver.workspace().cluster().selectedDirectory().isRoot());

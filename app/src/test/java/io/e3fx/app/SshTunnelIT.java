@@ -21,7 +21,6 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
@@ -30,6 +29,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -193,7 +193,7 @@ class SshTunnelIT {
                 ClusterClient client = client(api, "http://etcd.invalid:" + plain.port(), resolving)) {
             assertThat(tunnel.open()).isEmpty();
             var _ = Writes.applied(client, create("/through/a"));
-            assertThat(client.exists(Key.of("/through")).value()).isTrue();
+            assertThat(client.exists(TreePath.of("/through")).value()).isTrue();
         }
     }
 
@@ -318,7 +318,7 @@ class SshTunnelIT {
     }
 
     private static Write create(String key) {
-        return Write.create(Key.of(key), Bytes.of("1"), new Ttl.Seconds(600));
+        return Write.create(TreePath.of(key), Bytes.of("1"), new Ttl.Seconds(600));
     }
 
     private static CheckResult check(ConnectionSettings access) throws InterruptedException {

@@ -9,10 +9,10 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -169,7 +169,7 @@ class TimelineBenchmark {
                     TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
                     Writes.applied(
                             client,
-                            Write.put(Key.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
+                            Write.put(TreePath.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
                     written.incrementAndGet();
                 }
             };

@@ -4,8 +4,8 @@ import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class TypingProcess {
 
     private void poll() {
         Workspace page = wiring.window().workspace().orElseThrow();
-        page.keys().reveal(Key.of(key));
+        page.keys().reveal(TreePath.of(key));
         EditState state = page.editor().stateProperty().get();
         if (!isDone && text.isPresent() && state instanceof EditState.Viewing) {
             isDone = true;

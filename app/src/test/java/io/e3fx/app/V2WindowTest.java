@@ -11,8 +11,8 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.List;
@@ -212,7 +212,7 @@ class V2WindowTest extends KitWindow {
     }
 
     private void editList(Workspace page, String draft) {
-        driver.robot().interact(() -> page.keys().reveal(Key.of("/shared/list")));
+        driver.robot().interact(() -> page.keys().reveal(TreePath.of("/shared/list")));
         driver.expect("the value", () -> shown(page).endsWith("five\n"));
         driver.robot().interact(() -> {
             page.run(AppCommand.EDIT);
@@ -385,16 +385,16 @@ class V2WindowTest extends KitWindow {
     }
 
     private boolean shownInTree(String name) {
-        return driver.workspace().keys().linesProperty().get().indexOf(LineId.of(Key.ROOT.child(name))) >= 0;
+        return driver.workspace().keys().linesProperty().get().indexOf(LineId.of(TreePath.ROOT.child(name))) >= 0;
     }
 
     private boolean isOpen(String directory) {
-        return FxExtension.onFx(() -> driver.workspace().keys().isOpen(Key.of(directory)));
+        return FxExtension.onFx(() -> driver.workspace().keys().isOpen(TreePath.of(directory)));
     }
 
     private boolean isSelected(String key) {
         return FxExtension.onFx(
-                () -> driver.workspace().keys().selectedProperty().get().equals(Optional.of(Key.of(key))));
+                () -> driver.workspace().keys().selectedProperty().get().equals(Optional.of(TreePath.of(key))));
     }
 
     private static String shown(Workspace page) {

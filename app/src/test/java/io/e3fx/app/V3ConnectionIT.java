@@ -19,13 +19,13 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.testkit.FreePorts;
@@ -76,13 +76,13 @@ class V3ConnectionIT {
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         V3Client client = impatientClient(proxy);
-        WatchStream watch = client.follow(Key.ROOT, 0);
+        WatchStream watch = client.follow(TreePath.ROOT, 0);
 
         // Each ping takes two thirds of the idle timeout.
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");
-        assertThat(watch.next().orElseThrow().node().key()).isEqualTo(Key.of("/a"));
+        assertThat(watch.next().orElseThrow().node().key()).isEqualTo(TreePath.of("/a"));
 
         proxy.blackhole();
         assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
@@ -131,7 +131,7 @@ class V3ConnectionIT {
         open(access).start();
         next(WatchUpdate.Live.class);
         etcdctl("put /b 2");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b"));
         assertThat(views.take().upCount()).isEqualTo(1);
     }
 
@@ -148,7 +148,7 @@ class V3ConnectionIT {
         open(access).start();
         next(WatchUpdate.Live.class);
         etcdctl("put /b 2");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b"));
     }
 
     @Test
@@ -190,8 +190,8 @@ class V3ConnectionIT {
         etcdctl("put /a/k v");
         Session session = open(ConnectionSettings.of(Endpoint.parseList(proxy.url()))
                 .with(ApiVersion.V3)
-                .startingAt(Key.of("/a")));
-        assertThat(session.keys().findInTree(Key.of("/a"))).isPresent();
+                .startingAt(TreePath.of("/a")));
+        assertThat(session.keys().findInTree(TreePath.of("/a"))).isPresent();
         session.start();
         next(WatchUpdate.Live.class);
         return proxy;
@@ -249,7 +249,7 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(Key.ROOT))
+        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(TreePath.ROOT))
                 .isFalse();
     }
 
@@ -294,11 +294,11 @@ class V3ConnectionIT {
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // List the top directory, as the Refresh command does first.
-        assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
-        return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
+        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .toList();
     }
 

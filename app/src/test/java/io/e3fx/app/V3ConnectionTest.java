@@ -19,17 +19,17 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.WritableKeys;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -68,7 +68,7 @@ class V3ConnectionTest {
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);
         Session session = open(access);
-        assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+        assertThat(session.keys().write(Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         session.start();
         assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(voter);
@@ -77,7 +77,7 @@ class V3ConnectionTest {
     @Test
     void reloadsAfterOutageInCaseClusterWasRestored() throws Exception {
         cluster.put("/a/k", "v");
-        open(access().startingAt(Key.of("/a"))).start();
+        open(access().startingAt(TreePath.of("/a"))).start();
         next(WatchUpdate.Live.class);
         cluster.member("m1").kill();
         next(WatchUpdate.Stale.class);
@@ -92,8 +92,8 @@ class V3ConnectionTest {
             cluster.put("/a/big/" + i, "");
         }
         cluster.put("/a/k", "v");
-        Session session = open(access().startingAt(Key.of("/a")));
-        assertThat(session.keys().findInTree(Key.of("/a"))).isPresent();
+        Session session = open(access().startingAt(TreePath.of("/a")));
+        assertThat(session.keys().findInTree(TreePath.of("/a"))).isPresent();
         session.start();
         next(WatchUpdate.Live.class);
         kit.clock().settle();
@@ -101,7 +101,7 @@ class V3ConnectionTest {
         cluster.deletePrefix("/a/big/");
         kit.clock().settle();
 
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/a/big"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/a/big"));
         assertThat(updates.remove()).isInstanceOf(WatchUpdate.CatchingUp.class);
         assertThat(updates.stream()
                         .takeWhile(WatchUpdate.Changed.class::isInstance)
@@ -136,10 +136,10 @@ class V3ConnectionTest {
 
         WritableKeys writable = session.accounts().orElseThrow().writableKeys();
 
-        assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
-        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
-        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(Key::of)).allMatch(writable::containsAnyIn);
-        assertThat(Stream.of("/c", "/a/k").map(Key::of)).noneMatch(writable::containsAnyIn);
+        assertThat(Stream.of("/a/k", "/b/c/new").map(TreePath::of)).allMatch(writable::contains);
+        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(TreePath::of)).noneMatch(writable::contains);
+        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(TreePath::of)).allMatch(writable::containsAnyIn);
+        assertThat(Stream.of("/c", "/a/k").map(TreePath::of)).noneMatch(writable::containsAnyIn);
 
         apply(new AccountChange.Disable());
         assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
@@ -150,8 +150,8 @@ class V3ConnectionTest {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.keys().findInTree(Key.of("/a/none"))).isEmpty();
-        assertThatThrownBy(() -> session.keys().list(Key.of("/b/k"), Listing.NONE))
+        assertThat(session.keys().findInTree(TreePath.of("/a/none"))).isEmpty();
+        assertThatThrownBy(() -> session.keys().list(TreePath.of("/b/k"), Listing.NONE))
                 .isInstanceOfSatisfying(
                         EtcdException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.PERMISSION_DENIED));
@@ -162,7 +162,7 @@ class V3ConnectionTest {
         assertThat(keys(session)).containsExactly("/b/k");
         next(WatchUpdate.Live.class);
         cluster.put("/b/k", "new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b/k"));
     }
 
     @Test
@@ -173,13 +173,13 @@ class V3ConnectionTest {
         apply(new AccountChange.GrantPermission("u", reading("/b/")));
         // Setting a password invalidates the user's tokens.
         apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
-        assertThat(session.keys().findInTree(Key.of("/a/k"))).isPresent();
+        assertThat(session.keys().findInTree(TreePath.of("/a/k"))).isPresent();
 
         assertThat(keys(session)).containsExactly("/a/k", "/b/k");
 
         next(WatchUpdate.Live.class);
         cluster.put("/b/k", "new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b/k"));
     }
 
     @Test
@@ -203,7 +203,7 @@ class V3ConnectionTest {
     void allowsWritesByUserWithoutAccessToKubernetesKeys() throws Exception {
         assertThatNoException()
                 .isThrownBy(() -> new KubernetesGuard(openAs(PASSWORD).sampler(), () -> {})
-                        .check(List.of(Key.of("/b/k")), List.of()));
+                        .check(List.of(TreePath.of("/b/k")), List.of()));
     }
 
     @Test
@@ -213,7 +213,7 @@ class V3ConnectionTest {
         assertThat(next(WatchUpdate.Stale.class).failure().needsLogin()).isTrue();
         for (int round = 0; round < 3; round++) {
             assertThat(Queues.take(kit, views).members()).isEmpty();
-            assertThatThrownBy(() -> session.keys().list(Key.of("/a/k"), Listing.NONE))
+            assertThatThrownBy(() -> session.keys().list(TreePath.of("/a/k"), Listing.NONE))
                     .isInstanceOf(EtcdException.class);
         }
 
@@ -228,11 +228,11 @@ class V3ConnectionTest {
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // List the top directory, as the Refresh command does first.
-        assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
-        return session.keys().subtree(Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
+        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .toList();
     }
 

@@ -12,12 +12,12 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,8 +99,8 @@ class V3WindowTest extends KitWindow {
                         .setText(cluster.url()));
         driver.click("#dialog-action");
         driver.expect("the cluster is shown", driver::hasWorkspace);
-        driver.expect("the tree", () -> driver.isInTree(Key.parse("app", ':')));
-        driver.reveal(Key.parse("app:db:host", ':'));
+        driver.expect("the tree", () -> driver.isInTree(TreePath.parse("app", ':')));
+        driver.reveal(TreePath.parse("app:db:host", ':'));
         driver.expect("the value", () -> driver.value().equals("one"));
 
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
@@ -112,7 +112,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the new key", () -> get("app:db:user:name").equals("two"));
         driver.expect("shown", () -> driver.value().equals("two"));
 
-        driver.reveal(Key.parse("app:db", ':'));
+        driver.reveal(TreePath.parse("app:db", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.RENAME));
         driver.expect("the dialog", () -> driver.hasFocus("#transfer-place"));
         driver.type("data");
@@ -125,7 +125,7 @@ class V3WindowTest extends KitWindow {
         assertThat(get("app:data:user:name")).isEqualTo("two");
         assertThat(get("app:db:host")).isEmpty();
 
-        driver.reveal(Key.parse("app", ':'));
+        driver.reveal(TreePath.parse("app", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.expect("the keys", () -> driver.showsPartly("Delete 3 keys"));
         put("app:late", "kept");
@@ -226,7 +226,7 @@ class V3WindowTest extends KitWindow {
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("This window")).isFalse();
-        driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
+        driver.workspace().cluster().access().create(TreePath.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
         driver.expect("this window's write", () -> driver.shows("This window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
@@ -298,7 +298,7 @@ class V3WindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("mine");
         put("/h/c", "child");
-        driver.expect("the directory", () -> driver.workspace().keys().isDirectory(Key.of("/h")));
+        driver.expect("the directory", () -> driver.workspace().keys().isDirectory(TreePath.of("/h")));
         assertThat(driver.count("#save")).isOne();
         put("/h", "theirs");
         driver.expect("the banner", () -> driver.showsPartly("Modified by another client"));
@@ -370,7 +370,7 @@ class V3WindowTest extends KitWindow {
         put("/registry/services/web", "not Kubernetes");
         connect();
         KeyAccess keys = driver.workspace().cluster().access();
-        Write write = Write.put(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
+        Write write = Write.put(TreePath.of("/x"), Bytes.of("1"), Ttl.NONE);
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
 
         put("/custom/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");

@@ -15,11 +15,11 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -118,7 +118,7 @@ class WindowBenchmark {
         driver.await("the total", LONG, () -> driver.shows("1,000,000 keys"));
         KeyTreeViewModel tree = FxExtension.onFx(() -> driver.workspace().keys());
         LinesPane rows = driver.robot().lookup("#key-tree").query();
-        Key big = Key.of("/big");
+        TreePath big = TreePath.of("/big");
         Runnable forget = () -> {
             tree.close(big);
             tree.startOver(driver.workspace().cluster().access(), false);
@@ -154,7 +154,7 @@ class WindowBenchmark {
                             && driver.workspace()
                                     .keys()
                                     .counts()
-                                    .of(TreeEntry.directory(Key.of("/big"), 0))
+                                    .of(TreeEntry.directory(TreePath.of("/big"), 0))
                                     .isPresent());
             long start = System.nanoTime();
             Process etcdctl = new ProcessBuilder(
@@ -216,7 +216,7 @@ class WindowBenchmark {
         driver.reveal("/big");
         driver.robot()
                 .interact(() -> directories.stream()
-                        .map(Key::of)
+                        .map(TreePath::of)
                         .forEach(driver.workspace().keys()::open));
         driver.reveal(key(KEYS / 2));
         driver.await("the keys are read", LONG, () -> isRead() && driver.isUsable("#edit"));
@@ -255,7 +255,7 @@ class WindowBenchmark {
                 storm);
         startedAt = System.nanoTime();
         String last = "the last of " + what;
-        Writes.applied(client, Write.put(Key.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
+        Writes.applied(client, Write.put(TreePath.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
         System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - startedAt) / 1e6);
@@ -271,7 +271,7 @@ class WindowBenchmark {
                         .keys()
                         .treeProperty()
                         .get()
-                        .directory(Key.of(directory))
+                        .directory(TreePath.of(directory))
                         .isPresent());
     }
 
@@ -320,7 +320,8 @@ class WindowBenchmark {
     private boolean set(int number) {
         try {
             String value = "value " + number + " of a key as people have them";
-            Writes.applied(client, Write.put(Key.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
+            Writes.applied(
+                    client, Write.put(TreePath.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
             return true;
         } catch (EtcdException e) {
             return false;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.Key;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -84,6 +84,6 @@ class TrafficTest {
 
     private boolean isApplied() throws Exception {
         kit.clock().settle();
-        return client.exists(Key.of("/dir")).value();
+        return client.exists(TreePath.of("/dir")).value();
     }
 }

@@ -2,9 +2,9 @@ package io.e3fx.testkit;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
 
 /** Writes that a test expects to succeed. */
 public final class Writes {

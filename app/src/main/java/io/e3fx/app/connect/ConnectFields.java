@@ -8,8 +8,8 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,13 +63,13 @@ final class ConnectFields extends VBox {
                 value -> value.map(ApiVersion::toString).orElse(saved.text("api.any")));
         separator = ui.choice(
                 "separator",
-                Key.SEPARATORS.chars().mapToObj(each -> (char) each).toList(),
+                TreePath.SEPARATORS.chars().mapToObj(each -> (char) each).toList(),
                 String::valueOf);
         ca = file("ca");
         certificate = file("certificate");
         key = file("key");
         address.setPromptText("http://127.0.0.1:2379");
-        start.setPromptText(Key.ROOT.toString());
+        start.setPromptText(TreePath.ROOT.toString());
         mapping.setPrefRowCount(2);
         more.graphicProperty()
                 .bind(more.selectedProperty().map(isOpen -> (isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT).view()));

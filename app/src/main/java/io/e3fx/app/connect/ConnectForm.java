@@ -7,9 +7,9 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ public record ConnectForm(
     }
 
     public static ConnectForm of(String addresses) {
-        return of(addresses, Key.SLASH);
+        return of(addresses, TreePath.SLASH);
     }
 
     public static ConnectForm of(String addresses, char separator) {
@@ -178,12 +178,12 @@ public record ConnectForm(
                     credentials,
                     isPlain ? Optional.empty() : Optional.of(ConnectionSettings.Tls.read(tls, files.password())),
                     map,
-                    Key.ROOT,
+                    TreePath.ROOT,
                     ApiVersion.V2,
                     cautions,
                     separator);
             // The v2 API supports only slashes, so any other separator implies v3.
-            ApiVersion api = separator == Key.SLASH ? ApiVersion.V2 : ApiVersion.V3;
+            ApiVersion api = separator == TreePath.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start));
         } catch (IOException | InvalidPathException e) {
             throw new InvalidFieldException(Field.TLS, String.valueOf(e.getMessage()));

@@ -6,8 +6,8 @@ import io.e3fx.app.connect.Connection.Secrets;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
@@ -46,7 +46,7 @@ public final class ConnectionsJson {
             "check",
             words(TlsFiles.Check.values()),
             "separator",
-            Key.SEPARATORS.chars().mapToObj(Character::toString).toList(),
+            TreePath.SEPARATORS.chars().mapToObj(Character::toString).toList(),
             READ_ONLY,
             List.of(true, false));
 
@@ -130,7 +130,7 @@ public final class ConnectionsJson {
                 .with("check", form.files().check())
                 .with("mapping", nonEmpty(form.mapping()))
                 .with("start", nonEmpty(form.start()))
-                .with("separator", form.separator() == Key.SLASH ? JsonObject.NULL : "" + form.separator())
+                .with("separator", form.separator() == TreePath.SLASH ? JsonObject.NULL : "" + form.separator())
                 .with(READ_ONLY, form.cautions().contains(WriteCaution.READ_ONLY) ? true : JsonObject.NULL)
                 .withoutNulls();
     }
@@ -176,7 +176,9 @@ public final class ConnectionsJson {
                         json.text("mapping"),
                         json.text("start"),
                         cautions,
-                        separator.length() == 1 && Key.SEPARATORS.contains(separator) ? separator.charAt(0) : Key.SLASH,
+                        separator.length() == 1 && TreePath.SEPARATORS.contains(separator)
+                                ? separator.charAt(0)
+                                : TreePath.SLASH,
                         json.text("ssh")));
     }
 

@@ -4,12 +4,12 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.KeyCalls;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ public record ApiRequests(ApiVersion api) {
         return new ApiRequests(access.api());
     }
 
-    public RawRequest read(Key key) {
+    public RawRequest read(TreePath key) {
         return switch (api) {
             case V2 -> KeyRequests.read(key);
             case V3 -> KeyCalls.read(key);
@@ -29,7 +29,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Reads the contents of a directory. */
-    public RawRequest readBelow(Key directory) {
+    public RawRequest readBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.read(directory);
             case V3 -> KeyCalls.readBelow(directory);
@@ -37,7 +37,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Waits for changes below a directory. */
-    public RawRequest watch(Key directory) {
+    public RawRequest watch(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.watch(directory);
             case V3 -> KeyCalls.watchBelow(directory);

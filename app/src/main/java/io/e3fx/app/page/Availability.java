@@ -7,8 +7,8 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -122,7 +122,7 @@ public final class Availability {
     }
 
     /** Like {@link #denial(Need)}, but also denies a write if the user may write none of its keys. */
-    public ObservableValue<Optional<String>> denial(Need need, List<Key> keys) {
+    public ObservableValue<Optional<String>> denial(Need need, List<TreePath> keys) {
         Optional<String> forbidden = keys.isEmpty() || keys.stream().anyMatch(permissions::permits)
                 ? Optional.empty()
                 : Optional.of(texts.get("readOnly.denied", keys.getFirst()));

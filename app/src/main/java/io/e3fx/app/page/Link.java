@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 
 /** A way into a feature for code that does not know the feature. {@link ToolPanes#follow} opens it. */
@@ -13,5 +13,5 @@ public sealed interface Link {
     record MemberLog(String member) implements Link {}
 
     /** The preview of a restore from a snapshot; of all its keys if {@code paths} is empty. */
-    record Restore(ShownCluster snapshot, List<Key> paths) implements Link {}
+    record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
 }

@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +18,18 @@ public final class MarkedKeys {
     /** The maximum number of marks. A longer list would be hard to read. */
     public static final int MAX_MARKS = 100;
 
-    private final ReadOnlyObjectWrapper<List<Key>> paths = new ReadOnlyObjectWrapper<>(List.of());
-    private Consumer<? super List<Key>> remember = _ -> {};
+    private final ReadOnlyObjectWrapper<List<TreePath>> paths = new ReadOnlyObjectWrapper<>(List.of());
+    private Consumer<? super List<TreePath>> remember = _ -> {};
 
     /** The marked paths, the latest at the end. */
-    public ReadOnlyObjectProperty<List<Key>> pathsProperty() {
+    public ReadOnlyObjectProperty<List<TreePath>> pathsProperty() {
         return paths.getReadOnlyProperty();
     }
 
     /** Restores the marks of an earlier run, and notifies the listener of each later change. */
-    public void open(List<Key> before, Consumer<? super List<Key>> listener) {
+    public void open(List<TreePath> before, Consumer<? super List<TreePath>> listener) {
         remember = listener;
-        List<Key> early = paths.get();
+        List<TreePath> early = paths.get();
         paths.set(Stream.concat(before.stream(), early.stream()).distinct().toList());
         if (!early.isEmpty()) {
             listener.accept(paths.get());
@@ -41,8 +41,8 @@ public final class MarkedKeys {
      *
      * @return false when there are {@link #MAX_MARKS} marks already
      */
-    public boolean toggle(Key path) {
-        List<Key> next = new ArrayList<>(paths.get());
+    public boolean toggle(TreePath path) {
+        List<TreePath> next = new ArrayList<>(paths.get());
         if (!next.remove(path)) {
             if (next.size() >= MAX_MARKS) {
                 return false;
@@ -55,7 +55,7 @@ public final class MarkedKeys {
     }
 
     /** Whether the selected key is marked. Tracks both the selection and the marks. */
-    public ObservableValue<Boolean> isMarked(ObservableValue<Optional<Key>> selected) {
+    public ObservableValue<Boolean> isMarked(ObservableValue<Optional<TreePath>> selected) {
         return selected.flatMap(
                 key -> paths.map(all -> key.filter(all::contains).isPresent()));
     }

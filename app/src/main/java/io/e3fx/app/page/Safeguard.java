@@ -9,8 +9,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PopoverButton;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class Safeguard {
      * Checks the keys against the Kubernetes guard, then runs the change if it is allowed. Use this for changes that
      * bypass {@link ShownCluster#access}.
      */
-    public void beforeChanging(List<Key> keys, Runnable change) {
+    public void beforeChanging(List<TreePath> keys, Runnable change) {
         var _ = context.background()
                 .request(
                         () -> {
@@ -128,7 +128,7 @@ public final class Safeguard {
     }
 
     /** Runs a TTL change, asking for confirmation first if it may detach any of the keys from a lease. */
-    public void beforeDetaching(List<Key> paths, Runnable change) {
+    public void beforeDetaching(List<TreePath> paths, Runnable change) {
         if (cluster.session().leases().isEmpty()) {
             change.run();
             return;

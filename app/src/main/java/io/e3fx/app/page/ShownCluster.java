@@ -9,9 +9,9 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -68,7 +68,7 @@ public interface ShownCluster {
     String memberName(Endpoint endpoint);
 
     /** Whether this change of a key was made through this page. */
-    boolean isOwn(Key key, long modRevision);
+    boolean isOwn(TreePath key, long modRevision);
 
     /** The member that the page last read from, or the first configured endpoint before any read. */
     default Endpoint endpoint() {
@@ -89,13 +89,13 @@ public interface ShownCluster {
     }
 
     /** Whether there is a directory of this name, as far as the tree knows. */
-    default boolean isDirectory(Key path) {
+    default boolean isDirectory(TreePath path) {
         return keys().isDirectory(path);
     }
 
     /** The selected directory, or the parent of the selected key. */
-    default Key selectedDirectory() {
-        Key path = keys().selectedProperty().get().orElse(keys().top());
+    default TreePath selectedDirectory() {
+        TreePath path = keys().selectedProperty().get().orElse(keys().top());
         return isDirectory(path) ? path : path.parent();
     }
 }

@@ -3,8 +3,8 @@ package io.e3fx.app.page;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class WritePermissions {
 
     private final ShownCluster cluster;
     private final Latest reads;
-    private final ReadOnlyObjectWrapper<Map<AppCommand, Key>> denied = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<Map<AppCommand, TreePath>> denied = new ReadOnlyObjectWrapper<>(Map.of());
     private WritableKeys writable = WritableKeys.ALL;
     private boolean wasRead;
 
@@ -58,7 +58,7 @@ public final class WritePermissions {
     }
 
     /** Maps each denied command to a selected key or directory that the user may not write. */
-    public ReadOnlyObjectProperty<Map<AppCommand, Key>> deniedProperty() {
+    public ReadOnlyObjectProperty<Map<AppCommand, TreePath>> deniedProperty() {
         return denied.getReadOnlyProperty();
     }
 
@@ -86,7 +86,7 @@ public final class WritePermissions {
                 }));
     }
 
-    boolean permits(Key key) {
+    boolean permits(TreePath key) {
         return writable.contains(key);
     }
 
@@ -96,14 +96,14 @@ public final class WritePermissions {
             return;
         }
         KeyTreeViewModel keys = cluster.keys();
-        Map<AppCommand, Key> now = new HashMap<>();
-        Optional<Key> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
+        Map<AppCommand, TreePath> now = new HashMap<>();
+        Optional<TreePath> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
         shown.ifPresent(path -> CHANGING.forEach(command -> now.put(command, path)));
-        Key directory = cluster.selectedDirectory();
+        TreePath directory = cluster.selectedDirectory();
         if (!writable.containsAnyIn(directory)) {
             CREATING.forEach(command -> now.put(command, directory));
         }
-        if (!writable.containsAnyIn(Key.ROOT)) {
+        if (!writable.containsAnyIn(TreePath.ROOT)) {
             ANYWHERE.forEach(command -> now.put(command, directory));
         }
         if (!now.equals(denied.get())) {
@@ -111,7 +111,7 @@ public final class WritePermissions {
         }
     }
 
-    private boolean isWritable(Key path) {
+    private boolean isWritable(TreePath path) {
         return writable.contains(path) || (cluster.isDirectory(path) && writable.containsAnyIn(path));
     }
 }

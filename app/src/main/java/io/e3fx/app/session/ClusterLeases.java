@@ -3,13 +3,13 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -91,7 +91,7 @@ public final class ClusterLeases {
     }
 
     /** Returns the key's lease; empty if the key has no lease or the user may not read it. */
-    public Optional<Lease> ofKey(Key key) throws InterruptedException {
+    public Optional<Lease> ofKey(TreePath key) throws InterruptedException {
         try {
             return polls.ofKey(key);
         } catch (EtcdException _) {

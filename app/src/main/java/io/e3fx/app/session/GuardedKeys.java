@@ -2,17 +2,17 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,21 +40,21 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
         Optional<KeyNode> found = keys.get(key);
         found.ifPresent(guard::observe);
         return found;
     }
 
     @Override
-    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         Lookup found = keys.list(directory, listing);
         found.node().ifPresent(guard::observe);
         return found;
     }
 
     @Override
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         return keys.subtree(path, bounds, progress);
     }
@@ -65,12 +65,12 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
         return keys.countBelow(directory);
     }
 
     @Override
-    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<TreePath> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes = keys.readAll(wanted);
         nodes.forEach(guard::observe);
         return nodes;

@@ -2,11 +2,11 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +24,7 @@ public final class KeyCounter {
     private static final int KEYS_PER_PAUSE_FACTOR = 100;
 
     private final ClusterClient client;
-    private final Key directory;
+    private final TreePath directory;
     private final InstantSource clock;
     private Optional<KeyCount> count = Optional.empty();
     private long countedIndex = -1;
@@ -32,7 +32,7 @@ public final class KeyCounter {
     private Instant nextProbe = Instant.MIN;
     private Instant nextCount = Instant.MIN;
 
-    KeyCounter(ClusterClient client, Key directory, InstantSource clock) {
+    KeyCounter(ClusterClient client, TreePath directory, InstantSource clock) {
         this.client = client;
         this.directory = directory;
         this.clock = clock;

@@ -1,7 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.members.MemberData;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
 
 /** The source of the keys that a page displays. It is used only for reads. */
 public sealed interface KeySource {

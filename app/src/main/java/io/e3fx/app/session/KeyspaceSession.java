@@ -16,7 +16,7 @@ import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;

@@ -7,11 +7,11 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.client.v3.ValueSample.Outcome;
 import java.util.ArrayList;
@@ -50,7 +50,8 @@ public final class KubernetesGuard {
     private static final int MAX_PARENTS = 8;
 
     /** The prefixes to check when the keyspace is too large to sample completely. */
-    private static final List<Key> USUAL_PREFIXES = List.of(Key.of("/registry"), Key.of("/kubernetes.io"));
+    private static final List<TreePath> USUAL_PREFIXES =
+            List.of(TreePath.of("/registry"), TreePath.of("/kubernetes.io"));
 
     /** Matches the paths of write requests that cannot change a v3 key. */
     private static final Pattern KEYLESS =
@@ -109,13 +110,13 @@ public final class KubernetesGuard {
      * @param keys the keys that will be written
      * @param directories the directories that will be deleted with their contents
      */
-    public void check(List<Key> keys, List<Key> directories) throws EtcdException {
+    public void check(List<TreePath> keys, List<TreePath> directories) throws EtcdException {
         try {
             sampleKeyspace();
             if (!hasSeenAll) {
                 sampleEach(
                         keys.stream()
-                                .map(Key::parent)
+                                .map(TreePath::parent)
                                 .distinct()
                                 .limit(MAX_PARENTS)
                                 .toList(),
@@ -150,15 +151,15 @@ public final class KubernetesGuard {
     }
 
     /** Returns the parent directory of each key in the request, because the key may be the start of a range. */
-    private static List<Key> directoriesNamedIn(RawRequest request) {
-        List<Key> directories = new ArrayList<>();
+    private static List<TreePath> directoriesNamedIn(RawRequest request) {
+        List<TreePath> directories = new ArrayList<>();
         REQUEST_KEY
                 .matcher(request.bodyText().orElse(""))
                 .results()
                 .limit(MAX_PARENTS)
                 .forEach(found -> {
                     try {
-                        directories.add(Key.of(Bytes.ofBase64(found.group(1)), Key.SLASH)
+                        directories.add(TreePath.of(Bytes.ofBase64(found.group(1)), TreePath.SLASH)
                                 .parent());
                     } catch (IllegalArgumentException _) {
                         // Ignore invalid base64: the cluster will reject the request.
@@ -174,7 +175,7 @@ public final class KubernetesGuard {
         try {
             if (isSearching() && needsSample.getAndSet(false)) {
                 hasSeenAll = false;
-                if (sample(Key.ROOT, KEYSPACE) == Outcome.ABSENT) {
+                if (sample(TreePath.ROOT, KEYSPACE) == Outcome.ABSENT) {
                     hasSeenAll = true;
                 } else {
                     sampleEach(USUAL_PREFIXES, ONE_PAGE);
@@ -189,16 +190,16 @@ public final class KubernetesGuard {
         }
     }
 
-    private void sampleEach(List<Key> directories, ValueSample.Bounds bounds)
+    private void sampleEach(List<TreePath> directories, ValueSample.Bounds bounds)
             throws EtcdException, InterruptedException {
-        for (Key directory : directories) {
+        for (TreePath directory : directories) {
             if (isSearching()) {
                 sample(directory, bounds);
             }
         }
     }
 
-    private Outcome sample(Key directory, ValueSample.Bounds bounds) throws EtcdException, InterruptedException {
+    private Outcome sample(TreePath directory, ValueSample.Bounds bounds) throws EtcdException, InterruptedException {
         Outcome result = sampler.orElseThrow().within(bounds).find(directory, KubernetesObject::isStoredByKubernetes);
         if (result == Outcome.FOUND) {
             change(State.IDLE, State.GUARDING);

@@ -4,10 +4,10 @@ import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -42,7 +42,7 @@ final class QuickStartCommands {
 
     private static List<String> v2(RequestText member) {
         return List.of(
-                member.curl(KeyRequests.of(Write.put(Key.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
-                member.curl(KeyRequests.read(Key.of("/" + KEY))));
+                member.curl(KeyRequests.of(Write.put(TreePath.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
+                member.curl(KeyRequests.read(TreePath.of("/" + KEY))));
     }
 }

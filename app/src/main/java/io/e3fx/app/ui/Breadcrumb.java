@@ -1,6 +1,6 @@
 package io.e3fx.app.ui;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,36 +11,36 @@ import javafx.scene.control.OverrunStyle;
 import org.controlsfx.control.BreadCrumbBar;
 
 /** A key's path, with a link to each directory in it. */
-public final class Breadcrumb extends BreadCrumbBar<Key> {
+public final class Breadcrumb extends BreadCrumbBar<TreePath> {
 
     /** The minimum width of a shortened directory name. A name that would be narrower is omitted. */
     private static final double MIN_NAME_WIDTH = 140;
 
     private static final double ROOT_WIDTH = 24;
 
-    private List<Key> parts = List.of();
+    private List<TreePath> parts = List.of();
     /** The number of omitted directories after the root. The first link replaces them and opens the deepest one. */
     private int omitted;
 
     /** An empty bar that passes the full path of an activated link to {@code open}. */
-    public Breadcrumb(Consumer<Key> open) {
+    public Breadcrumb(Consumer<TreePath> open) {
         setFocusTraversable(false);
         setAutoNavigationEnabled(false);
         setMinWidth(0);
         setCrumbFactory(item -> link(item.getValue(), getSelectedCrumb().getValue()));
         setOnCrumbAction(event -> {
-            Key part = event.getSelectedCrumb().getValue();
+            TreePath part = event.getSelectedCrumb().getValue();
             open.accept(part.isRoot() ? parts.get(omitted) : part);
         });
     }
 
-    public void show(Key path) {
+    public void show(TreePath path) {
         parts = Stream.concat(path.ancestors().stream(), Stream.of(path)).toList();
         omitted = 0;
-        setSelectedCrumb(buildTreeModel(parts.toArray(Key[]::new)));
+        setSelectedCrumb(buildTreeModel(parts.toArray(TreePath[]::new)));
     }
 
-    private static Button link(Key part, Key path) {
+    private static Button link(TreePath part, TreePath path) {
         Button link = part.isRoot()
                 ? new Button()
                 : new Button(part.label().replaceFirst("^/", ""), Icon.CHEVRON_RIGHT.view());
@@ -89,7 +89,7 @@ public final class Breadcrumb extends BreadCrumbBar<Key> {
             links.get(i).resizeRelocate(x, 0, widths[i], getHeight());
             x += widths[i];
         }
-        boolean isAbsolute = last == 0 || parts.getLast().bytes().indexOf(Key.SLASH, 0) == 0;
+        boolean isAbsolute = last == 0 || parts.getLast().bytes().indexOf(TreePath.SLASH, 0) == 0;
         ((Button) links.getFirst()).setText(omitted == 0 && isAbsolute ? "/" : "\u22EF");
         links.getFirst().setAccessibleText(parts.get(omitted).toString());
     }

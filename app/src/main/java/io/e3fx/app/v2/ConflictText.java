@@ -1,10 +1,10 @@
 package io.e3fx.app.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.Messages;
 import java.util.Optional;
 
@@ -13,13 +13,13 @@ import java.util.Optional;
  *
  * @param name the bundle key
  */
-public record ConflictText(String name, Key subject) {
+public record ConflictText(String name, TreePath subject) {
     /**
      * Returns the message for a v2 "key exists" or "key not found" conflict; empty for other outcomes and for v3.
      * Blocks.
      */
     public static Optional<ConflictText> of(KeyAccess keys, Guard guard, WriteOutcome outcome) {
-        if (!(outcome instanceof WriteOutcome.Conflict(Key key, var current))
+        if (!(outcome instanceof WriteOutcome.Conflict(TreePath key, var current))
                 || keys.revisions().isPresent()) {
             return Optional.empty();
         }
@@ -32,8 +32,8 @@ public record ConflictText(String name, Key subject) {
     }
 
     /** Returns the first missing component of the path, which is what a v2 "key not found" error reports. */
-    private static Key firstMissing(KeyAccess keys, Key key) {
-        Key missing = key;
+    private static TreePath firstMissing(KeyAccess keys, TreePath key) {
+        TreePath missing = key;
         try {
             while (!missing.parent().isRoot() && keys.get(missing.parent()).isEmpty()) {
                 missing = missing.parent();

@@ -1,12 +1,12 @@
 package io.e3fx.app.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 
 /** The v2 requests for operations on keys, to be shown by the app as commands. Stateless. */
@@ -19,22 +19,22 @@ public final class KeyRequests {
 
     private KeyRequests() {}
 
-    public static RawRequest read(Key key) {
+    public static RawRequest read(TreePath key) {
         return RawRequest.ofKey("GET", key.bytes().text());
     }
 
     /** Reads the children of a directory, in the order of their names. */
-    public static RawRequest list(Key directory) {
+    public static RawRequest list(TreePath directory) {
         return read(directory).query("sorted", TRUE);
     }
 
     /** Reads a directory recursively. */
-    public static RawRequest subtree(Key directory) {
+    public static RawRequest subtree(TreePath directory) {
         return list(directory).query("recursive", TRUE);
     }
 
     /** Waits for the next change at or below a key. */
-    public static RawRequest watch(Key key) {
+    public static RawRequest watch(TreePath key) {
         return read(key).query("wait", TRUE).query("recursive", TRUE);
     }
 
@@ -64,15 +64,15 @@ public final class KeyRequests {
         };
     }
 
-    private static RawRequest put(Key key, Bytes value, Ttl ttl) {
+    private static RawRequest put(TreePath key, Bytes value, Ttl ttl) {
         return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form(VALUE, value.text()), ttl);
     }
 
-    private static RawRequest directory(Key key, Ttl ttl) {
+    private static RawRequest directory(TreePath key, Ttl ttl) {
         return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form("dir", TRUE), ttl);
     }
 
-    private static RawRequest delete(Key key) {
+    private static RawRequest delete(TreePath key) {
         return RawRequest.ofKey("DELETE", key.bytes().text());
     }
 

@@ -9,7 +9,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.V3Store;
 import io.e3fx.testkit.AwkwardCluster;
 import io.e3fx.testkit.AwkwardCluster.Fixture;
@@ -126,7 +126,7 @@ final class Cell implements AutoCloseable {
     }
 
     /** Returns the path that selects only this key in the tree, without the keys below it. */
-    Key single(String name) {
+    TreePath single(String name) {
         return keys(name).size() > 1 ? FlatKeys.key(name).own() : FlatKeys.key(name);
     }
 

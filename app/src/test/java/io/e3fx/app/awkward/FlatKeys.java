@@ -1,8 +1,8 @@
 package io.e3fx.app.awkward;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.KeyValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,7 +40,7 @@ final class FlatKeys {
         return text(entry.key().unsafeArray());
     }
 
-    static String name(Key key) {
+    static String name(TreePath key) {
         return text(key.bytes().toArray());
     }
 
@@ -56,7 +56,7 @@ final class FlatKeys {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    static Key key(String name) {
-        return Key.of(Bytes.of(name.getBytes(StandardCharsets.ISO_8859_1)), Key.SLASH);
+    static TreePath key(String name) {
+        return TreePath.of(Bytes.of(name.getBytes(StandardCharsets.ISO_8859_1)), TreePath.SLASH);
     }
 }

@@ -9,8 +9,8 @@ import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.maintenance.MaintenanceMembers;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -69,9 +69,9 @@ final class MaintenanceFeatures {
             assertThat(saved.revision()).isEqualTo(cluster.revision());
             assertThat(saved.isCurrent()).isEqualTo(cell.fixture().keepsQuorum());
             assertThat(cell.recipients("Snapshot")).containsExactly(cluster.member(saved.member()));
-            try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
+            try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
                 Map<String, FlatKeys.Entry> keys = new HashMap<>();
-                for (KeyNode listed : ReadFeatures.expand(backup.keys(), Key.ROOT)) {
+                for (KeyNode listed : ReadFeatures.expand(backup.keys(), TreePath.ROOT)) {
                     KeyNode node = backup.keys().findInTree(listed.key()).orElseThrow();
                     assertThat(keys.put(FlatKeys.name(node.key()), FlatKeys.entry(node)))
                             .isNull();

@@ -13,13 +13,13 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.launcher.usage.ClusterScan;
@@ -48,14 +48,14 @@ final class ReadFeatures {
 
     static void tree(Cell cell) {
         cell.read(() -> assertKeys(
-                expand(cell.session().keys(), Key.ROOT).stream()
+                expand(cell.session().keys(), TreePath.ROOT).stream()
                         .map(KeyNode::key)
                         .toList(),
                 cell.readable("/")));
     }
 
     /** Lists every directory without values, as the tree does. */
-    static List<KeyNode> expand(KeyAccess keys, Key directory) throws EtcdException, InterruptedException {
+    static List<KeyNode> expand(KeyAccess keys, TreePath directory) throws EtcdException, InterruptedException {
         List<KeyNode> children = new ArrayList<>();
         KeyAccess.Lookup listed = keys.list(directory, new Listing() {
             @Override
@@ -112,9 +112,9 @@ final class ReadFeatures {
         Background background = new Background(work::add, new FxMailbox(cell.clock(), Runnable::run));
         Path file = cell.file("export.json");
         cell.read(() -> {
-            try (var model = new ExportViewModel(cell.session().keys(), Key.SLASH, background)) {
+            try (var model = new ExportViewModel(cell.session().keys(), TreePath.SLASH, background)) {
                 model.formatProperty().set(FileFormat.ETCDCTL);
-                model.read(List.of(Key.of("/app")));
+                model.read(List.of(TreePath.of("/app")));
                 drain(work);
                 var ready = require(
                         ExportViewModel.State.Ready.class, model.stateProperty().get());
@@ -147,17 +147,17 @@ final class ReadFeatures {
 
     static void count(Cell cell) {
         cell.read(
-                () -> assertThat(cell.session().keys().revisions().orElseThrow().count(Key.of("/app")))
+                () -> assertThat(cell.session().keys().revisions().orElseThrow().count(TreePath.of("/app")))
                         .isEqualTo(cell.readable("/app").size()));
     }
 
     static void storageScan(Cell cell) {
         ClusterScan scan = cell.session().usageScan().orElseThrow();
         cell.read(() -> {
-            var usage = scan.run(Bytes.EMPTY, Key.SLASH, (_, _) -> {});
+            var usage = scan.run(Bytes.EMPTY, TreePath.SLASH, (_, _) -> {});
             assertKeys(
                     usage.largest().stream()
-                            .map(node -> Key.of(node.name(), Key.SLASH))
+                            .map(node -> TreePath.of(node.name(), TreePath.SLASH))
                             .toList(),
                     cell.readable("/"));
             assertThat(usage.root().keys()).isEqualTo(cell.readable("/").size());
@@ -187,7 +187,7 @@ final class ReadFeatures {
         cell.cluster().deletePrefix("/app/dir");
         cell.cluster().delete("/apple");
         cell.read(() -> {
-            var found = cell.session().past().orElseThrow().deleted(Key.of("/app"), ALL_REVISIONS);
+            var found = cell.session().past().orElseThrow().deleted(TreePath.of("/app"), ALL_REVISIONS);
             requireExhaustive(found.coverage());
             assertKeys(
                     found.deletions().stream()
@@ -252,7 +252,7 @@ final class ReadFeatures {
         }
     }
 
-    private static void assertKeys(List<Key> actual, Map<String, Entry> expected) {
+    private static void assertKeys(List<TreePath> actual, Map<String, Entry> expected) {
         assertThat(actual.stream().map(FlatKeys::name)).containsExactlyInAnyOrderElementsOf(expected.keySet());
     }
 }

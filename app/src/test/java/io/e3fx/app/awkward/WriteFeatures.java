@@ -13,13 +13,13 @@ import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.DeleteCount;
@@ -115,7 +115,7 @@ final class WriteFeatures {
 
     private Step previewDeletion(String path) throws EtcdException, InterruptedException {
         OptionalLong revision = cell.session().revision();
-        KeyNode node = read(Key.of(path));
+        KeyNode node = read(TreePath.of(path));
         Plan plan = PlanRows.deleting(List.of(node), revision).counted(keys);
         int count = ReportedFailure.require(
                         DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
@@ -140,7 +140,7 @@ final class WriteFeatures {
 
     private Step previewTransfer(Transfer.Kind kind) throws EtcdException, InterruptedException {
         Plan plan = planner()
-                .plan(Transfer.to(kind, Key.of("/app"), Key.of("/other")))
+                .plan(Transfer.to(kind, TreePath.of("/app"), TreePath.of("/other")))
                 .with(OnExisting.OVERWRITE);
         assertNamesUnreadable(plan.unreadable().source());
         return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
@@ -161,7 +161,7 @@ final class WriteFeatures {
                 names.stream().map(name -> name + ",imported\n").collect(Collectors.joining("", "key,value\n", "")));
         check(
                 () -> applyAll(
-                        planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/app", Scope.BOTH),
+                        planner().compareFile(file, new KeyNaming(false, TreePath.SLASH), "/app", Scope.BOTH),
                         Plan.Unreadable::target),
                 after -> {
                     after.keys().keySet().removeIf(name -> name.startsWith("/app/") && cell.isPermitted(name));
@@ -186,16 +186,17 @@ final class WriteFeatures {
         }
         cluster.deletePrefix("/app/dir/");
         List.of("/app/edited", "/app/later", "/app/private/key").forEach(name -> cluster.put(name, "later"));
-        try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
+        try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
             check(
                     () -> applyAll(
-                            planner().compareSnapshot(backup.keys(), List.of(Key.of("/app"))), Plan.Unreadable::target),
+                            planner().compareSnapshot(backup.keys(), List.of(TreePath.of("/app"))),
+                            Plan.Unreadable::target),
                     after -> after.keys().putAll(saved));
         }
     }
 
     void compareAndApply() {
-        var route = new Transfer.Route(Key.of("/app"), Key.of("/other"));
+        var route = new Transfer.Route(TreePath.of("/app"), TreePath.of("/other"));
         check(
                 () -> applyAll(
                         planner().compareDirectory(keys, Transfer.Kind.COPY, route, Scope.BOTH),
@@ -232,7 +233,7 @@ final class WriteFeatures {
 
     void setTtl() {
         Map<String, Entry> selected = cell.readable("/app");
-        List<Key> paths = selected.keySet().stream().map(cell::single).toList();
+        List<TreePath> paths = selected.keySet().stream().map(cell::single).toList();
         var change = new TtlRun.Change.To(Duration.ofHours(2));
         cell.check(
                 cell.fixture().keepsQuorum(),
@@ -293,7 +294,7 @@ final class WriteFeatures {
         }
     }
 
-    private KeyNode read(Key key) throws EtcdException, InterruptedException {
+    private KeyNode read(TreePath key) throws EtcdException, InterruptedException {
         return keys.findInTree(key).orElseThrow();
     }
 

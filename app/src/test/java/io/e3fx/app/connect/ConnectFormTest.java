@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -43,10 +43,10 @@ class ConnectFormTest {
                 .access();
         assertThat(access.credentials())
                 .hasValueSatisfying(u -> assertThat(u.user()).isEqualTo("ada"));
-        assertThat(access.start()).isEqualTo(Key.of("/app/team"));
+        assertThat(access.start()).isEqualTo(TreePath.of("/app/team"));
         assertThat(access.title()).isEqualTo("ada@h:1/app/team");
         assertThat(access.cautions()).containsExactly(WriteCaution.READ_ONLY);
-        assertThat(ConnectForm.of("h:1").access().start()).isEqualTo(Key.ROOT);
+        assertThat(ConnectForm.of("h:1").access().start()).isEqualTo(TreePath.ROOT);
         assertThat(access.addresses().reachable())
                 .hasSize(2)
                 .containsEntry(Endpoint.parse("http://10.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:12379"));
@@ -60,11 +60,11 @@ class ConnectFormTest {
                         "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
                 .access()
                 .with(ApiVersion.V3);
-        assertThat(access.start()).isEqualTo(Key.parse("app:team", ':'));
+        assertThat(access.start()).isEqualTo(TreePath.parse("app:team", ':'));
         assertThat(access.title()).isEqualTo("h:1/app:team");
         assertThat(access.path("app:team")).isEqualTo(access.start());
-        assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo(Key.ROOT);
-        assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo(Key.of("/a:b/c"));
+        assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo(TreePath.ROOT);
+        assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo(TreePath.of("/a:b/c"));
         assertThat(access.identity())
                 .isNotEqualTo(ConnectForm.of("h:1").access().identity());
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
@@ -13,6 +12,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +48,19 @@ class RequestTextTest {
 
     @Test
     void escapesUnsafeUrlCharacters() {
-        assertThat(TEXT.curl(KeyRequests.read(Key.of("/a b/\u00e4?"))))
+        assertThat(TEXT.curl(KeyRequests.read(TreePath.of("/a b/\u00e4?"))))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a%20b/%C3%A4%3F");
     }
 
     @Test
     void swapUsesPrevIndexAndKeepsRemainingTtl() {
         KeyEntry node = new KeyEntry(
-                Key.of("/a"), Optional.of(Bytes.of("0")), Optional.empty(), Optional.of(Duration.ofSeconds(90)), 7, 7);
+                TreePath.of("/a"),
+                Optional.of(Bytes.of("0")),
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(90)),
+                7,
+                7);
         assertThat(TEXT.curl(KeyRequests.save(node, Bytes.of("1"))))
                 .isEqualTo("curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d" + " ttl=90");
         assertThat(TEXT.etcdctl(KeyRequests.save(node, Bytes.of("1"))))
@@ -64,7 +69,7 @@ class RequestTextTest {
 
     @Test
     void returnsEmptyWithoutEtcdctlEquivalent() {
-        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(TreePath.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
@@ -74,18 +79,18 @@ class RequestTextTest {
     void everyKindOfRequestHasItsEtcdctlCommand() {
         Ttl ten = new Ttl.Seconds(10);
         assertThat(List.of(
-                                KeyRequests.read(Key.of("/a")),
-                                KeyRequests.list(Key.of("/a")),
-                                KeyRequests.subtree(Key.of("/a")),
-                                KeyRequests.watch(Key.of("/a")),
-                                KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
-                                KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
-                                KeyRequests.of(new DirectoryWrite.Create(Key.of("/d"), Ttl.NONE)),
-                                KeyRequests.of(new DirectoryWrite.Update(Key.of("/d"), ten)),
-                                KeyRequests.of(Write.delete(Key.of("/a"))),
-                                KeyRequests.of(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
-                                KeyRequests.of(new DirectoryWrite.Delete(Key.of("/d"))),
-                                KeyRequests.of(new Write.DeletePrefix(Key.of("/d"))))
+                                KeyRequests.read(TreePath.of("/a")),
+                                KeyRequests.list(TreePath.of("/a")),
+                                KeyRequests.subtree(TreePath.of("/a")),
+                                KeyRequests.watch(TreePath.of("/a")),
+                                KeyRequests.of(Write.create(TreePath.of("/a"), Bytes.of("-x"), ten)),
+                                KeyRequests.of(new Write.Append(TreePath.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Create(TreePath.of("/d"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Update(TreePath.of("/d"), ten)),
+                                KeyRequests.of(Write.delete(TreePath.of("/a"))),
+                                KeyRequests.of(new Write.Delete(TreePath.of("/a"), Guard.modRevision(5))),
+                                KeyRequests.of(new DirectoryWrite.Delete(TreePath.of("/d"))),
+                                KeyRequests.of(new Write.DeletePrefix(TreePath.of("/d"))))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.substring(CTL.length())))
@@ -113,7 +118,7 @@ class RequestTextTest {
                         Optional.of(Path.of("/my ca.pem")),
                         Optional.of(Path.of("/c.pem")),
                         Optional.of(Path.of("/k.pem")))));
-        RawRequest request = KeyRequests.read(Key.of("/a"));
+        RawRequest request = KeyRequests.read(TreePath.of("/a"));
         assertThat(secured.curl(request)).endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
         assertThat(secured.httpie(request))
                 .startsWith("http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
@@ -143,7 +148,7 @@ class RequestTextTest {
 
     @Test
     void formatsV3RequestsForGatewayAndEtcdctl() {
-        RawRequest read = V3.read(Key.of("/a"));
+        RawRequest read = V3.read(TreePath.of("/a"));
         assertThat(TEXT.curl(read))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
                         + " application/json' -d '{\"key\":\"L2E=\"}'");
@@ -153,14 +158,14 @@ class RequestTextTest {
         String program = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
         assertThat(List.of(
                                 read,
-                                V3.readBelow(Key.of("/a")),
-                                V3.readBelow(Key.ROOT),
-                                V3.watch(Key.of("/a")),
-                                v3(Write.put(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
-                                v3(Write.put(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
-                                v3(Write.delete(Key.of("/a"))),
-                                v3(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
-                                v3(Write.put(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
+                                V3.readBelow(TreePath.of("/a")),
+                                V3.readBelow(TreePath.ROOT),
+                                V3.watch(TreePath.of("/a")),
+                                v3(Write.put(TreePath.of("a"), Bytes.of("it's"), Ttl.NONE)),
+                                v3(Write.put(TreePath.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
+                                v3(Write.delete(TreePath.of("/a"))),
+                                v3(new Write.Delete(TreePath.of("/a"), Guard.modRevision(5))),
+                                v3(Write.put(TreePath.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.replace(program, "")))
@@ -175,10 +180,10 @@ class RequestTextTest {
                         "printf '%s\\n' 'mod(\"/a\") = \"5\"' '' 'del -- \"/a\"' '' 'get"
                                 + " --keys-only -- \"/a\"' '' | txn",
                         "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\n\"' '' '' | txn");
-        assertThat(TEXT.etcdctl(v3(Write.put(Key.of("/a"), Bytes.of("1"), ten))))
+        assertThat(TEXT.etcdctl(v3(Write.put(TreePath.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(V3.of(new DirectoryWrite.Create(Key.of("/d"), ten))).isEmpty();
+        assertThat(V3.of(new DirectoryWrite.Create(TreePath.of("/d"), ten))).isEmpty();
     }
 
     @Test
@@ -259,7 +264,7 @@ class RequestTextTest {
     }
 
     private static RawRequest set(String key, String value) {
-        return KeyRequests.of(Write.put(Key.of(key), Bytes.of(value), Ttl.NONE));
+        return KeyRequests.of(Write.put(TreePath.of(key), Bytes.of(value), Ttl.NONE));
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {

@@ -2,7 +2,7 @@ package io.e3fx.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,30 +15,30 @@ class MarkedKeysTest {
     @Test
     void savesMarksAfterEachToggle() {
         marked.open(
-                List.of(Key.of("/old")),
-                keys -> remembered.add(keys.stream().map(Key::toString).toList()));
+                List.of(TreePath.of("/old")),
+                keys -> remembered.add(keys.stream().map(TreePath::toString).toList()));
         assertThat(remembered).isEmpty();
-        marked.toggle(Key.of("/new"));
-        marked.toggle(Key.of("/old"));
-        assertThat(marked.pathsProperty().get()).containsExactly(Key.of("/new"));
+        marked.toggle(TreePath.of("/new"));
+        marked.toggle(TreePath.of("/old"));
+        assertThat(marked.pathsProperty().get()).containsExactly(TreePath.of("/new"));
         assertThat(remembered).containsExactly(List.of("/old", "/new"), List.of("/new"));
     }
 
     @Test
     void savesMarksMadeBeforeClusterIsIdentified() {
-        marked.toggle(Key.of("/early"));
+        marked.toggle(TreePath.of("/early"));
         marked.open(
-                List.of(Key.of("/old")),
-                keys -> remembered.add(keys.stream().map(Key::toString).toList()));
+                List.of(TreePath.of("/old")),
+                keys -> remembered.add(keys.stream().map(TreePath::toString).toList()));
         assertThat(remembered).containsExactly(List.of("/old", "/early"));
     }
 
     @Test
     void limitsNumberOfMarks() {
         for (int number = 0; number < MarkedKeys.MAX_MARKS; number++) {
-            assertThat(marked.toggle(Key.of("/" + number))).isTrue();
+            assertThat(marked.toggle(TreePath.of("/" + number))).isTrue();
         }
-        assertThat(marked.toggle(Key.of("/more"))).isFalse();
-        assertThat(marked.toggle(Key.of("/0"))).isTrue();
+        assertThat(marked.toggle(TreePath.of("/more"))).isFalse();
+        assertThat(marked.toggle(TreePath.of("/0"))).isTrue();
     }
 }

@@ -9,7 +9,6 @@ import io.e3fx.app.session.requests.RequestLog;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
@@ -18,6 +17,7 @@ import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.Writes;
@@ -135,7 +135,7 @@ class KeyspacesTest {
         put(client, "/d50/k");
         assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.AT_LEAST));
 
-        ConnectionSettings flat = access.startingAt(Key.of("/d0"));
+        ConnectionSettings flat = access.startingAt(TreePath.of("/d0"));
         for (int i = 1; i < 1000; i++) {
             put(client, "/d0/k" + i);
         }
@@ -164,7 +164,7 @@ class KeyspacesTest {
             admin.accounts().apply(change);
         }
 
-        assertThat(client(access.as(ann, Accounts.UNKNOWN)).count(Key.ROOT).value())
+        assertThat(client(access.as(ann, Accounts.UNKNOWN)).count(TreePath.ROOT).value())
                 .isEqualTo(new KeyCount(1, Precision.AT_LEAST));
     }
 
@@ -188,7 +188,7 @@ class KeyspacesTest {
     }
 
     private static void put(ClusterClient client, String key) throws Exception {
-        var _ = Writes.applied(client, Write.put(Key.of(key), Bytes.of("1"), Ttl.NONE));
+        var _ = Writes.applied(client, Write.put(TreePath.of(key), Bytes.of("1"), Ttl.NONE));
     }
 
     private static Optional<KeyCount> count(long keys, Precision precision) {

@@ -7,19 +7,19 @@ import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.node.v3.ByteString;
@@ -100,11 +100,11 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public Event put(String key, Bytes value) {
-        return writeAsOther(Write.put(Key.of(key), value, Ttl.NONE));
+        return writeAsOther(Write.put(TreePath.of(key), value, Ttl.NONE));
     }
 
     public Event put(String key, String value, Duration ttl) {
-        return writeAsOther(Write.put(Key.of(key), Bytes.of(value), Ttl.of(ttl)));
+        return writeAsOther(Write.put(TreePath.of(key), Bytes.of(value), Ttl.of(ttl)));
     }
 
     /** Writes {@code count} keys, numbered from 0. */
@@ -126,28 +126,29 @@ public final class KitKeys extends RecordedKeys {
 
     /** Creates a directory. Requires the v2 API. */
     public Event mkdir(String key) {
-        return writeAsOther(new DirectoryWrite.Create(Key.of(key), Ttl.NONE));
+        return writeAsOther(new DirectoryWrite.Create(TreePath.of(key), Ttl.NONE));
     }
 
     public Event delete(String key) {
-        return writeAsOther(Write.delete(Key.of(key)));
+        return writeAsOther(Write.delete(TreePath.of(key)));
     }
 
     public Event deleteTree(String directory) {
-        return writeAsOther(new Write.DeletePrefix(Key.of(directory)));
+        return writeAsOther(new Write.DeletePrefix(TreePath.of(directory)));
     }
 
     /** Gives a key a short TTL, advances the clock past it, and returns the event that a watch reports. */
     public Event expire(String key) {
-        Event refresh = writeAsOther(new Write.SetTtl(Key.of(key), new Ttl.Seconds(2), Guard.PRESENT));
+        Event refresh = writeAsOther(new Write.SetTtl(TreePath.of(key), new Ttl.Seconds(2), Guard.PRESENT));
         kit.clock().advance(Duration.ofSeconds(3));
         return kit.clock().call(() -> {
             List<Event> events = new ArrayList<>();
-            try (WatchStream watch = otherClient.follow(Key.ROOT, refresh.node().modRevision() + 1)) {
-                var _ = watch.catchUp(otherClient.newestIndex(Key.ROOT), events::add);
+            try (WatchStream watch =
+                    otherClient.follow(TreePath.ROOT, refresh.node().modRevision() + 1)) {
+                var _ = watch.catchUp(otherClient.newestIndex(TreePath.ROOT), events::add);
             }
             return events.stream()
-                    .filter(event -> event.node().key().equals(Key.of(key)))
+                    .filter(event -> event.node().key().equals(TreePath.of(key)))
                     .toList()
                     .getLast();
         });
@@ -161,7 +162,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public Optional<KeyNode> node(String key) {
-        return unchecked(() -> otherKeys.findInTree(Key.of(key)));
+        return unchecked(() -> otherKeys.findInTree(TreePath.of(key)));
     }
 
     public Optional<String> value(String key) {
@@ -170,11 +171,12 @@ public final class KitKeys extends RecordedKeys {
 
     /** All keys and directories, sorted, without v2's hidden keys. */
     public List<String> paths() {
-        return DirectoryTree.of(unchecked(() -> otherKeys.subtree(Key.ROOT, UNBOUNDED, _ -> {})), Key.ROOT).stream()
+        return DirectoryTree.of(unchecked(() -> otherKeys.subtree(TreePath.ROOT, UNBOUNDED, _ -> {})), TreePath.ROOT)
+                .stream()
                 .map(KeyNode::key)
                 .filter(key -> !key.isRoot())
                 .sorted()
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .toList();
     }
 
@@ -187,7 +189,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public long etcdIndex() {
-        return kit.clock().call(() -> otherClient.newestIndex(Key.ROOT));
+        return kit.clock().call(() -> otherClient.newestIndex(TreePath.ROOT));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.e3fx.app.session;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -12,18 +12,18 @@ import java.util.stream.Stream;
 public final class RecordedFiles {
 
     /** The keys in the recorded files: one for each way in which format 1 encodes a key. */
-    public static final List<Key> KEYS = List.of(
-            Key.of("/config/db"),
-            Key.of("foo"),
-            Key.of("/a//b/"),
-            Key.parse("\"/\"", '/'),
-            Key.of("/config").own(),
-            Key.parse("app:web/one", ':'),
-            Key.parse("\"/\\xff\\x00\"", '/'),
-            Key.of("/\u2060\ud83d\udc80"));
+    public static final List<TreePath> KEYS = List.of(
+            TreePath.of("/config/db"),
+            TreePath.of("foo"),
+            TreePath.of("/a//b/"),
+            TreePath.parse("\"/\"", '/'),
+            TreePath.of("/config").own(),
+            TreePath.parse("app:web/one", ':'),
+            TreePath.parse("\"/\\xff\\x00\"", '/'),
+            TreePath.of("/\u2060\ud83d\udc80"));
 
     /** The keys in the recorded settings. Format 1 settings could not store the last two of {@link #KEYS}. */
-    public static final List<Key> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
+    public static final List<TreePath> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
 
     private RecordedFiles() {}
 

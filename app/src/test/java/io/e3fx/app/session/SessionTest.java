@@ -16,14 +16,14 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -60,8 +60,8 @@ class SessionTest {
         awaitLive();
         other.set("/a", "1");
         other.set("/b", "2");
-        assertThat(nextChange().node().key()).isEqualTo(Key.of("/a"));
-        assertThat(nextChange().node().key()).isEqualTo(Key.of("/b"));
+        assertThat(nextChange().node().key()).isEqualTo(TreePath.of("/a"));
+        assertThat(nextChange().node().key()).isEqualTo(TreePath.of("/b"));
     }
 
     @Test
@@ -83,13 +83,13 @@ class SessionTest {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();
-        assertThat(keys.findInTree(Key.of("/none"))).isEmpty();
-        WriteOutcome created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        assertThat(keys.findInTree(TreePath.of("/none"))).isEmpty();
+        WriteOutcome created = keys.create(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE);
         long modRevision = ((WriteOutcome.Applied) created).event().node().modRevision();
         other.set("/k", "2");
-        assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
+        assertThat(keys.save(TreePath.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
                 .isInstanceOf(WriteOutcome.Conflict.class);
-        assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
+        assertThat(keys.create(TreePath.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteOutcome.Rejected.class,
                         notDone -> assertThat(notDone.failure()).isInstanceOf(RejectedException.class));
@@ -138,7 +138,7 @@ class SessionTest {
     void restrictedUserWatchesTheStartDirectory() throws Exception {
         session.start();
         awaitLive();
-        session.keys().create(Key.of("/app/a"), Bytes.of("1"), Ttl.NONE);
+        session.keys().create(TreePath.of("/app/a"), Bytes.of("1"), Ttl.NONE);
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         String role = "{\"role\":\"app\",\"permissions\":{\"kv\":{\"read\":[\"/app/*\"],\"write\":[\"/app/*\"]}}}";
         ok(json("PUT", "/v2/auth/roles/app", role), session);
@@ -151,20 +151,20 @@ class SessionTest {
         }
         ConnectionSettings all = as("ada", "s3cret");
         assertThat(check(all).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
-        assertThat(check(all.startingAt(Key.of("/app"))).isUsable()).isTrue();
-        assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
+        assertThat(check(all.startingAt(TreePath.of("/app"))).isUsable()).isTrue();
+        assertThat(check(all.startingAt(TreePath.of("/app/none"))).failure())
                 .contains(new ConnectionFinding.StartDirectoryMissing("/app/none"));
         BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
-        try (Session here = new Session(all.startingAt(Key.of("/app")), received::add, _ -> {}, _ -> {})) {
-            assertThat(here.keys().findInTree(Key.of("/app"))).isPresent();
+        try (Session here = new Session(all.startingAt(TreePath.of("/app")), received::add, _ -> {}, _ -> {})) {
+            assertThat(here.keys().findInTree(TreePath.of("/app"))).isPresent();
             here.start();
-            here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
+            here.keys().create(TreePath.of("/app/b"), Bytes.of("2"), Ttl.NONE);
             WatchUpdate update = Queues.take(kit, received);
             assertThat(update).isInstanceOf(WatchUpdate.Reload.class);
             assertThat(Queues.take(kit, received)).isInstanceOf(WatchUpdate.Live.class);
-            here.keys().create(Key.of("/app/c"), Bytes.of("3"), Ttl.NONE);
+            here.keys().create(TreePath.of("/app/c"), Bytes.of("3"), Ttl.NONE);
             while (!(update instanceof WatchUpdate.Changed changed)
-                    || !changed.event().node().key().equals(Key.of("/app/c"))) {
+                    || !changed.event().node().key().equals(TreePath.of("/app/c"))) {
                 update = Queues.take(kit, received);
             }
         }
@@ -180,7 +180,7 @@ class SessionTest {
                 sent.add(request);
             }
         })) {
-            logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
+            logged.keys().create(TreePath.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");
@@ -198,7 +198,7 @@ class SessionTest {
             task.run();
         }))) {
             WatchLoop watch =
-                    new WatchLoop(other, Key.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
+                    new WatchLoop(other, TreePath.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
             MemberPollLoop poll = new MemberPollLoop(
                     other,
                     access,

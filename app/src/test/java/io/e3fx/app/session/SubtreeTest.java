@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +35,9 @@ class SubtreeTest {
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "22");
         Subtree subtree = read("/a", FIVE);
-        assertThat(DirectoryTree.of(subtree, Key.of("/a")))
+        assertThat(DirectoryTree.of(subtree, TreePath.of("/a")))
                 .extracting(KeyNode::key)
-                .containsExactly(Key.of("/a"), Key.of("/a/b"), Key.of("/a/d"), Key.of("/a/b/c"));
+                .containsExactly(TreePath.of("/a"), TreePath.of("/a/b"), TreePath.of("/a/d"), TreePath.of("/a/b/c"));
         assertThat(subtree.keys()).hasSize(2);
         assertThat(DirectoryTree.stored(subtree)).hasSize(2);
         assertThat(subtree.valueBytes()).isEqualTo(3);
@@ -57,7 +57,7 @@ class SubtreeTest {
     void stopsAtNodeLimit() throws Exception {
         keys.use(ApiVersion.V2);
         keys.putMany(4, i -> "/a/" + i, "");
-        assertThat(read("/a", FIVE).size(Key.of("/a"))).isEqualTo(5);
+        assertThat(read("/a", FIVE).size(TreePath.of("/a"))).isEqualTo(5);
         keys.put("/a/4", "");
         assertThatThrownBy(() -> read("/a", FIVE)).isEqualTo(new TooLargeException(6));
     }
@@ -92,7 +92,7 @@ class SubtreeTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
         List<Integer> seen = new ArrayList<>();
-        assertThatThrownBy(() -> keys.subtree(Key.of("/a"), FIVE, count -> {
+        assertThatThrownBy(() -> keys.subtree(TreePath.of("/a"), FIVE, count -> {
                     seen.add(count);
                     Thread.currentThread().interrupt();
                 }))
@@ -104,26 +104,27 @@ class SubtreeTest {
     void omitsDirectoryThatIsDeletedDuringTheRead() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
-        Subtree subtree = keys.subtree(Key.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(Key.of("/a/b"))));
-        assertThat(DirectoryTree.of(subtree, Key.of("/a")))
+        Subtree subtree =
+                keys.subtree(TreePath.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(TreePath.of("/a/b"))));
+        assertThat(DirectoryTree.of(subtree, TreePath.of("/a")))
                 .extracting(KeyNode::key)
-                .containsExactly(Key.of("/a"));
+                .containsExactly(TreePath.of("/a"));
     }
 
     @Test
     void includesDirectoriesOnlyOnRequest() throws Exception {
         keys.put("/a", "1");
         keys.put("/a/b/c", "2");
-        Key top = Key.of("/a");
+        TreePath top = TreePath.of("/a");
         Subtree subtree = read("/a", FIVE);
         assertThat(DirectoryTree.stored(subtree)).isEmpty();
-        assertThat(subtree.keys()).extracting(KeyNode::key).containsExactly(Key.of("/a/b/c"), top.own());
+        assertThat(subtree.keys()).extracting(KeyNode::key).containsExactly(TreePath.of("/a/b/c"), top.own());
         assertThat(DirectoryTree.of(subtree, top))
                 .extracting(KeyNode::key)
-                .containsExactly(top, Key.of("/a/b"), Key.of("/a/b/c"), top.own());
+                .containsExactly(top, TreePath.of("/a/b"), TreePath.of("/a/b/c"), top.own());
     }
 
     private Subtree read(String path, Subtree.Bounds bounds) throws Exception {
-        return keys.subtree(Key.of(path), bounds, _ -> {});
+        return keys.subtree(TreePath.of(path), bounds, _ -> {});
     }
 }

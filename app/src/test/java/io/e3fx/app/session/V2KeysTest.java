@@ -9,14 +9,14 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.SentRequest;
@@ -56,8 +56,8 @@ class V2KeysTest {
     void doesNotSendBinaryDataToV2() throws Exception {
         Bytes bytes = Bytes.of(new byte[] {(byte) 0xff});
         for (Write write : List.of(
-                Write.put(Key.of("/a"), bytes, Ttl.NONE),
-                new DirectoryWrite.Create(Key.of(bytes, Key.SLASH), Ttl.NONE))) {
+                Write.put(TreePath.of("/a"), bytes, Ttl.NONE),
+                new DirectoryWrite.Create(TreePath.of(bytes, TreePath.SLASH), Ttl.NONE))) {
             WriteOutcome result = callWithResponse("{}", keys -> keys.write(write));
             assertThat(result)
                     .isInstanceOfSatisfying(
@@ -71,7 +71,7 @@ class V2KeysTest {
         try (TestKit kit = new TestKit()) {
             KitKeys keys = new KitKeys(kit, ApiVersion.V2);
             Mutation mutation = new Mutation(IntStream.range(0, 1_100)
-                    .mapToObj(i -> Mutation.Group.of(Write.create(Key.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
+                    .mapToObj(i -> Mutation.Group.of(Write.create(TreePath.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
                     .toList());
             Queue<Mutation.Step> results = new ConcurrentLinkedQueue<>();
             var _ = keys.traffic().holdNextResponse(SentRequest::isWrite);
@@ -94,7 +94,7 @@ class V2KeysTest {
 
     /** Reads a key from a server that sends the given response. */
     private static KeyAccess.Lookup read(String key, String response) throws Exception {
-        return callWithResponse(response, keys -> keys.list(Key.of(key), Listing.NONE));
+        return callWithResponse(response, keys -> keys.list(TreePath.of(key), Listing.NONE));
     }
 
     private interface Call<T> {

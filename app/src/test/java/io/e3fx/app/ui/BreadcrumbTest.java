@@ -2,7 +2,7 @@ package io.e3fx.app.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Node;
@@ -21,7 +21,7 @@ class BreadcrumbTest {
 
     private static final int WIDTH = 400;
 
-    private final List<Key> opened = new CopyOnWriteArrayList<>();
+    private final List<TreePath> opened = new CopyOnWriteArrayList<>();
 
     @Test
     void linkOpensDirectoryByKeyboardWithoutChangingPath(FxRobot robot) {
@@ -34,7 +34,7 @@ class BreadcrumbTest {
             for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
                 link.fireEvent(new KeyEvent(type, "", "", KeyCode.SPACE, false, false, false, false));
             }
-            assertThat(opened).containsExactly(Key.of("/my_app/db"));
+            assertThat(opened).containsExactly(TreePath.of("/my_app/db"));
             assertThat(drawn(bar)).hasSize(4);
         });
     }
@@ -63,13 +63,13 @@ class BreadcrumbTest {
                     .filter(link -> !link.isVisible())
                     .count();
             ((Button) bar.getChildrenUnmodifiable().getFirst()).fire();
-            assertThat(opened).containsExactly(Key.of("/directory".repeat((int) omitted)));
+            assertThat(opened).containsExactly(TreePath.of("/directory".repeat((int) omitted)));
         });
     }
 
     private Breadcrumb show(String path) {
         Breadcrumb bar = new Breadcrumb(opened::add);
-        bar.show(Key.of(path));
+        bar.show(TreePath.of(path));
         Scene scene = new Scene(new HBox(bar), WIDTH, 50);
         scene.getRoot().applyCss();
         scene.getRoot().layout();

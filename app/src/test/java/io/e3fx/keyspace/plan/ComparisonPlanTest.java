@@ -8,10 +8,10 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -93,7 +93,7 @@ class ComparisonPlanTest {
                         .filter(one -> one.kind() == Kind.BLOCKED)
                         .flatMap(one -> one.blocker().stream())
                         .map(TaskFailure.Blocked::cause))
-                .containsExactly(Key.of("/app/way"));
+                .containsExactly(TreePath.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
 
@@ -116,7 +116,8 @@ class ComparisonPlanTest {
         here.put("/app/b", "1");
         here.put("/app/c", "1");
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
-        TaskReport report = run(differences.runFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
+        TaskReport report =
+                run(differences.runFor(Set.of(TreePath.of("/app/a"), TreePath.of("/app/c"), TreePath.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
@@ -131,7 +132,7 @@ class ComparisonPlanTest {
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.SOURCE_ONLY);
         here.put("/app/a", "theirs");
-        assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
+        assertThat(run(differences.runFor(Set.of(TreePath.of("/app/a")))).failures())
                 .singleElement()
                 .isInstanceOf(TaskFailure.Changed.class);
         assertThat(here.value("/app/a")).contains("theirs");
@@ -147,7 +148,10 @@ class ComparisonPlanTest {
         here.put("/copy/c", "3");
         Differences result = planner()
                 .compareDirectory(
-                        there, Transfer.Kind.IMPORT, new Transfer.Route(Key.ROOT, Key.of("/copy")), Scope.BOTH);
+                        there,
+                        Transfer.Kind.IMPORT,
+                        new Transfer.Route(TreePath.ROOT, TreePath.of("/copy")),
+                        Scope.BOTH);
         assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_IN_TARGET));
     }
 
@@ -155,7 +159,7 @@ class ComparisonPlanTest {
     void directoriesInPreviewCountTowardsSizeLimit() {
         here.put("/a/b/c/d/e", "1");
         Planner planner = new Planner(here, new OperationLimits(new Subtree.Bounds(4, 100), 1, 1, 1), kit.clock());
-        Transfer.Route route = new Transfer.Route(Key.of("/a"), Key.of("/copy"));
+        Transfer.Route route = new Transfer.Route(TreePath.of("/a"), TreePath.of("/copy"));
 
         assertThatThrownBy(() -> planner.compareDirectory(here, Transfer.Kind.COPY, route, Scope.BOTH))
                 .isInstanceOf(TooLargeException.class);

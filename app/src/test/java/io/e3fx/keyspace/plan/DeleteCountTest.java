@@ -6,9 +6,9 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
@@ -33,12 +33,13 @@ class DeleteCountTest {
                 .as(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
             assertThat(DeleteCount.of(
-                            session.keys(), List.of(new Write.DeletePrefix(Key.of("/d"), OptionalLong.empty()))))
+                            session.keys(), List.of(new Write.DeletePrefix(TreePath.of("/d"), OptionalLong.empty()))))
                     .isInstanceOfSatisfying(
                             DeleteCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
             assertThat(DeleteCount.of(
-                            session.keys(), List.of(new Write.DeletePrefix(Key.of("/d/own"), OptionalLong.empty()))))
+                            session.keys(),
+                            List.of(new Write.DeletePrefix(TreePath.of("/d/own"), OptionalLong.empty()))))
                     .isEqualTo(new DeleteCount.Exact(1, 0, true));
         }
     }

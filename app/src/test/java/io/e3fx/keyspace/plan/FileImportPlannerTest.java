@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.testkit.TestKit;
@@ -56,7 +56,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         Plan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/ten"));
+        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(TreePath.of("/t/ten"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -74,7 +74,7 @@ class FileImportPlannerTest {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/d"));
+        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(TreePath.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
     }
 
@@ -97,14 +97,14 @@ class FileImportPlannerTest {
     private Optional<Transfer.Fault> fault(String... names) {
         FileImportPlanner files =
                 new FileImportPlanner(Stream.of(names).map(folder::resolve).toList(), LIMITS);
-        return Transfer.into(Transfer.Kind.IMPORT, files.names(), Key.of("/t"), '/')
+        return Transfer.into(Transfer.Kind.IMPORT, files.names(), TreePath.of("/t"), '/')
                 .fault(_ -> false);
     }
 
     private Plan plan(String... names) throws Exception {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
         FileImportPlanner planImport = new FileImportPlanner(files, LIMITS);
-        Transfer transfer = Transfer.into(Transfer.Kind.IMPORT, planImport.names(), Key.of("/t"), '/');
+        Transfer transfer = Transfer.into(Transfer.Kind.IMPORT, planImport.names(), TreePath.of("/t"), '/');
         return new Planner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
     }
 }

@@ -8,12 +8,12 @@ import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -78,7 +78,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(TreePath.of("/a")));
         assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
         assertThat(keys.value("/a/_hidden")).contains("2");
         assertThat(keys.value("/b/_hidden")).isEmpty();
@@ -94,7 +94,7 @@ class PlanRunTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         TaskFailure.Changed.class,
-                        changed -> assertThat(changed.key()).isEqualTo(Key.of("/a/k")));
+                        changed -> assertThat(changed.key()).isEqualTo(TreePath.of("/a/k")));
         assertThat(keys.value("/a/k")).contains("theirs");
         assertThat(keys.value("/b/k")).contains("1");
     }
@@ -106,14 +106,15 @@ class PlanRunTest {
         keys.put("/a/d/x", "2");
         keys.put("/b/k", "old");
         keys.put("/b/d", "a key where a directory shall be");
-        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(PlanRows.of(plan))
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactlyInAnyOrder(
-                        new TaskFailure.Exists(Key.of("/b/k")),
-                        new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
+                        new TaskFailure.Exists(TreePath.of("/b/k")),
+                        new TaskFailure.Blocked(
+                                TreePath.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, TreePath.of("/b/d")));
         assertThat(plan.keyCount()).isEqualTo(2);
         assertThat(plan.valueBytes()).isEqualTo(2);
     }
@@ -121,13 +122,13 @@ class PlanRunTest {
     @Test
     void v3PlanHasOnlyKeysAndItsPreviewAddsDirectories() throws Exception {
         keys.put("/a/d/k", "1");
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
-        assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
+        assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(TreePath.of("/b/d/k"));
         assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
         assertThat(plan.isPlain()).isFalse();
         assertThat(PlanRows.of(plan))
                 .extracting(PlanItem::target)
-                .containsExactly(Key.of("/b"), Key.of("/b/d"), Key.of("/b/d/k"));
+                .containsExactly(TreePath.of("/b"), TreePath.of("/b/d"), TreePath.of("/b/d/k"));
     }
 
     @Test
@@ -135,10 +136,10 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
-        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
+        Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/x"), TreePath.of("/a/b/c")));
         assertThat(PlanRows.of(plan))
                 .allSatisfy(item -> assertThat(item.blocker().map(TaskFailure.Blocked::cause))
-                        .contains(Key.of("/a")));
+                        .contains(TreePath.of("/a")));
         assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
     }
 
@@ -149,7 +150,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
-        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
                         .map(choice -> plan.with(choice).tally().planned(Texts.load())))
                 .containsExactly("Create 1 key", "Create 1 key, update 1 key", "No changes");
@@ -157,7 +158,7 @@ class PlanRunTest {
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).doesNotContain("/b/l");
         TaskReport skipped = run(plan, OnExisting.SKIP, _ -> false);
-        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(Key.of("/b/k")));
+        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(TreePath.of("/b/k")));
         assertThat(keys.value("/b/k")).contains("old");
         assertThat(keys.value("/b/l")).contains("2");
         run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -171,7 +172,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.with(OnExisting.OVERWRITE).tally().planned(Texts.load()))
                 .isEqualTo("Move 2 keys, overwriting 1 existing key");
         assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().done(Texts.load()))
@@ -185,7 +186,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         keys.put("/b/k", "newer");
         keys.put("/b/l", "new");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -200,8 +201,8 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
-        TaskReport report =
-                run(plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b"))), OnExisting.STOP, done -> done >= 2);
+        TaskReport report = run(
+                plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b"))), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key");
@@ -213,7 +214,7 @@ class PlanRunTest {
     void stopsWithoutDeletingWhenUnreachable(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         keys.member().kill();
         TaskReport report = run(plan, OnExisting.STOP, _ -> false);
         keys.member().start();
@@ -224,23 +225,23 @@ class PlanRunTest {
     @Test
     void copiesRemainingTtl() throws Exception {
         keys.use(ApiVersion.V2);
-        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        keys.write(Write.create(TreePath.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(10));
         keys.takeWrites();
         run(plan, OnExisting.STOP, _ -> false);
         assertThat(keys.takeWrites().getFirst())
-                .isEqualTo(Write.create(Key.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
+                .isEqualTo(Write.create(TreePath.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
     }
 
     @Test
     void doesNotRecreateExpiredKey() throws Exception {
         keys.use(ApiVersion.V2);
-        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        keys.write(Write.create(TreePath.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(60));
         assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
-                .containsExactly(new TaskFailure.Expired(Key.of("/a")));
+                .containsExactly(new TaskFailure.Expired(TreePath.of("/a")));
         assertThat(keys.paths()).isEmpty();
     }
 
@@ -249,18 +250,18 @@ class PlanRunTest {
     void planRespectsLimits(ApiVersion api) throws Exception {
         keys.use(api);
         keys.putMany(9, i -> "/a/" + i, "");
-        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")))))
+        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")))))
                 .hasSize(10);
         keys.put("/c", "");
-        Transfer both = Transfer.into(Kind.COPY, List.of(Key.of("/a"), Key.of("/c")), Key.of("/t"), '/');
+        Transfer both = Transfer.into(Kind.COPY, List.of(TreePath.of("/a"), TreePath.of("/c")), TreePath.of("/t"), '/');
         assertThatThrownBy(() -> plan(both)).isInstanceOf(TooLargeException.class);
         keys.put("/a/9", "");
-        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))))
+        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b"))))
                 .isInstanceOfSatisfying(
                         TooLargeException.class,
                         tooLarge -> assertThat(tooLarge.count()).isEqualTo(11));
         keys.put("/d", "x".repeat(101));
-        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, Key.of("/d"), Key.of("/e"))))
+        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, TreePath.of("/d"), TreePath.of("/e"))))
                 .isInstanceOf(TooLargeException.class);
     }
 
@@ -269,8 +270,8 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
-        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
-        assertThat(plan.corrupt()).containsExactly(Key.of("/a/k"));
+        Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
+        assertThat(plan.corrupt()).containsExactly(TreePath.of("/a/k"));
         assertThat(plan.isPlain()).isFalse();
         assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
     }
@@ -299,13 +300,13 @@ class PlanRunTest {
     @Test
     void reportsThatV2DirectoryTtlCannotBeCopiedToV3() throws Exception {
         KitKeys source = new KitKeys(kit, ApiVersion.V2);
-        source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
+        source.write(new DirectoryWrite.Create(TreePath.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");
         Plan plan = new Planner(keys, limits, kit.clock())
-                .plan(source, Transfer.to(Kind.IMPORT, Key.of("/a"), Key.of("/b")), _ -> {});
+                .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")), _ -> {});
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/b")));
+                .containsExactly(FlatDestination.ttlUnsupported(TreePath.of("/b")));
         assertThat(keys.value("/b/k")).contains("1");
     }
 
@@ -313,7 +314,7 @@ class PlanRunTest {
     void movesIntoAV2DirectoryThatWasCreatedAfterPlanning() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
-        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         keys.mkdir("/b");
 
         assertThat(run(plan, OnExisting.STOP, _ -> false).isAllDone()).isTrue();
@@ -322,7 +323,7 @@ class PlanRunTest {
 
     private TaskReport move(String source, String target, OnExisting onExisting) throws Exception {
         keys.takeWrites();
-        return run(plan(Transfer.to(Kind.MOVE, Key.of(source), Key.of(target))), onExisting, _ -> false);
+        return run(plan(Transfer.to(Kind.MOVE, TreePath.of(source), TreePath.of(target))), onExisting, _ -> false);
     }
 
     private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {

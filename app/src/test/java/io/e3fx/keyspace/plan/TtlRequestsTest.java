@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -37,12 +37,12 @@ class TtlRequestsTest {
     void findsFirstExpiringKey(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a", "v");
-        keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
+        keys.create(TreePath.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
         assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
         assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
     }
 
     private TtlRequests.Expiring probe(List<String> paths) throws Exception {
-        return TtlRequests.firstExpiring(keys, paths.stream().map(Key::of).toList());
+        return TtlRequests.firstExpiring(keys, paths.stream().map(TreePath::of).toList());
     }
 }

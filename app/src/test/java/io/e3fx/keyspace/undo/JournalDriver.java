@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.task.Job;
 
 /** Journals and undoes writes as the app does, for tests in other packages. */

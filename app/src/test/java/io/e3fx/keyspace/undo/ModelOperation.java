@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.e3fx.keyspace.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
@@ -51,11 +51,12 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        Transfer.Route route = new Transfer.Route(Key.of(source), Key.of(target));
+        Transfer.Route route = new Transfer.Route(TreePath.of(source), TreePath.of(target));
         Differences preview =
                 planner().compareDirectory(reader.session().keys(), Transfer.Kind.COPY, route, Scope.BOTH);
         for (String key : ModelRun.atOrBelow(source, shown)) {
-            assertThat(preview.plan().unreadable().source().stream().anyMatch(range -> range.contains(Key.of(key))))
+            assertThat(preview.plan().unreadable().source().stream()
+                            .anyMatch(range -> range.contains(TreePath.of(key))))
                     .as("whether the preview names a range with %s", key)
                     .isNotEqualTo(reader.isPermitted().test(key));
         }
@@ -73,8 +74,8 @@ record ModelPlans(User user, Map<String, Entry> shown) {
             wanted.put(directory + "/" + name, new Entry(value, 0));
             csv.append(name).append(',').append(value).append('\n');
         });
-        Differences preview =
-                planner().compareFile(Files.writeString(file, csv), new KeyNaming(false, Key.SLASH), directory, scope);
+        Differences preview = planner()
+                .compareFile(Files.writeString(file, csv), new KeyNaming(false, TreePath.SLASH), directory, scope);
         List<String> covered = shown.keySet().stream()
                 .filter(key -> scope == Scope.BOTH && key.startsWith(directory + "/"))
                 .toList();
@@ -91,7 +92,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                     key,
                     revokedLeases.contains(entry.lease()) ? new Entry(entry.value(), ModelOracle.NEW_LEASE) : entry);
         }
-        Differences preview = planner().compareSnapshot(backup.keys(), List.of(Key.of(path)));
+        Differences preview = planner().compareSnapshot(backup.keys(), List.of(TreePath.of(path)));
         return apply("RESTORE " + path, preview, wanted, List.of());
     }
 
@@ -106,11 +107,11 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         edits.removeIf(edit ->
                 edit.before().equals(edit.after()) || !user.isPermitted().test(edit.key()));
 
-        List<Key> offered = preview.list().stream()
+        List<TreePath> offered = preview.list().stream()
                 .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .toList();
-        assertThat(offered.stream().map(Key::text))
+        assertThat(offered.stream().map(TreePath::text))
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());

@@ -7,16 +7,16 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -162,7 +162,7 @@ final class ModelRun {
     /** Runs the edge cases that random operations would reach only with some seeds. */
     private void runAwkwardCases(Backup backup) throws Exception {
         List<String> listed = new ArrayList<>();
-        restricted.session().keys().list(Key.of(root), new Listing() {
+        restricted.session().keys().list(TreePath.of(root), new Listing() {
             @Override
             public void begin() {
                 listed.clear();
@@ -401,7 +401,7 @@ final class ModelRun {
             Edit delete = new Edit(key, entry, Optional.empty());
             requested.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
         }
-        Plan plan = new Planner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, Key.of(source), Key.of(target)));
+        Plan plan = new Planner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
         return new ModelOperation(
                 kind + " " + source + " to " + target + ", " + onExisting,
                 requested,
@@ -411,7 +411,7 @@ final class ModelRun {
 
     private ModelOperation delete(String path, Map<String, Entry> shown) throws Exception {
         OptionalLong revision = session.revision();
-        KeyNode node = read(Key.of(path));
+        KeyNode node = read(TreePath.of(path));
         List<List<Edit>> requested = atOrBelow(path, shown).stream()
                 .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
                 .toList();
@@ -433,15 +433,15 @@ final class ModelRun {
                         key,
                         Optional.of(shown.get(key)),
                         Optional.of(new Entry(value, shown.get(key).lease())));
-        long modRevision = read(Key.of(key).own()).modRevision();
+        long modRevision = read(TreePath.of(key).own()).modRevision();
         return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
             WriteOutcome result = isNew
-                    ? access.create(Key.of(free), Bytes.of(value), new Ttl.Seconds(3600))
-                    : access.save(Key.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
+                    ? access.create(TreePath.of(free), Bytes.of(value), new Ttl.Seconds(3600))
+                    : access.save(TreePath.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
             List<TaskFailure> failures = result instanceof WriteOutcome.Applied
                     ? List.of()
                     : List.of(MutationTask.failure(
-                            new Mutation.Step(0, Write.delete(Key.of(edit.key())), result), Optional.empty()));
+                            new Mutation.Step(0, Write.delete(TreePath.of(edit.key())), result), Optional.empty()));
             return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
         });
     }
@@ -455,7 +455,7 @@ final class ModelRun {
                 "TTL " + key,
                 List.of(List.of(edit)),
                 true,
-                access -> new TtlRun(access, List.of(Key.of(key).own()), change, notice, LIMITS, CLOCK));
+                access -> new TtlRun(access, List.of(TreePath.of(key).own()), change, notice, LIMITS, CLOCK));
     }
 
     /** Picks a random write for the other client to send later, usually at or near a key of the operation. */
@@ -471,7 +471,7 @@ final class ModelRun {
         return () -> foreignRevisions.add(cluster.put(key, value, lease));
     }
 
-    private KeyNode read(Key path) throws Exception {
+    private KeyNode read(TreePath path) throws Exception {
         return keys.findInTree(path).orElseThrow();
     }
 

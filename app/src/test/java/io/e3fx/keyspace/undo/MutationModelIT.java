@@ -10,9 +10,9 @@ import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.OnExisting;
@@ -92,7 +92,7 @@ abstract class MutationModelIT {
                 Plan plan = new Planner(v2, limits, InstantSource.system())
                         .plan(
                                 session.keys(),
-                                Transfer.to(Transfer.Kind.IMPORT, Key.of("/odd"), Key.of("/copy")),
+                                Transfer.to(Transfer.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")),
                                 _ -> {});
                 kit.clock()
                         .call(() -> new PlanRun(v2, plan.with(OnExisting.OVERWRITE), limits, InstantSource.system())
@@ -109,7 +109,7 @@ abstract class MutationModelIT {
         Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() -> plans.planner()
-                        .compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
+                        .compareFile(file, new KeyNaming(false, TreePath.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
                 .isInstanceOf(InvalidFileException.class);
     }
 

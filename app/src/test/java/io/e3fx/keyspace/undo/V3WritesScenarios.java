@@ -13,17 +13,17 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -104,7 +104,7 @@ abstract class V3WritesScenarios {
     @Test
     void lostResponseDoesNotRevokeNewLease() {
         AtomicBoolean wasLost = loseResponseWhen(() -> value("/a").equals("v"), () -> {});
-        WriteOutcome result = task(Activity.WRITE).create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
+        WriteOutcome result = task(Activity.WRITE).create(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
         assertThat(wasLost).isTrue();
         assertThat(result).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/a")).isEqualTo("v");
@@ -120,7 +120,7 @@ abstract class V3WritesScenarios {
     void rejectedWriteRevokesNewLease() throws Exception {
         put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
+        assertThat(keys.create(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
                 .isInstanceOf(WriteOutcome.Conflict.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
@@ -149,7 +149,7 @@ abstract class V3WritesScenarios {
     void undoOfEditOrTtlChangeKeepsLease() throws Exception {
         long lease = putLeased("/a");
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
-            keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
+            keys.save(TreePath.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
             assertThat(value("/a")).isEqualTo("v");
             assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
@@ -159,10 +159,10 @@ abstract class V3WritesScenarios {
     @Test
     void undoDoesNotRestoreAKeyWhoseLeaseIsGone() throws Exception {
         long lease = putLeased("/a");
-        keys.write(Write.delete(Key.of("/a")));
+        keys.write(Write.delete(TreePath.of("/a")));
         other.leases().revoke(lease);
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRejection.EXPIRED));
+                .containsExactly(new TaskFailure.Impossible(TreePath.of("/a"), UndoRejection.EXPIRED));
         assertThat(value("/a")).isEmpty();
     }
 
@@ -171,7 +171,7 @@ abstract class V3WritesScenarios {
         put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
         put("/a", "theirs");
-        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(Key.of("/a"));
+        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(TreePath.of("/a"));
         assertThat(value("/b")).isEqualTo("only copy");
     }
 
@@ -180,9 +180,10 @@ abstract class V3WritesScenarios {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.IMPORT, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
-                .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
-        assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
+        assertThat(other.leases().ofKey(TreePath.of("/b/1")).orElseThrow().keys())
+                .containsExactly(TreePath.of("/b/1"), TreePath.of("/b/2"), TreePath.of("/b/3"));
+        assertThat(other.leases().ofKey(TreePath.of("/b/4")).orElseThrow().keys())
+                .containsExactly(TreePath.of("/b/4"));
         assertThat(plan(Kind.IMPORT, "/a/4", "/c").isPlain())
                 .as("skips the preview")
                 .isFalse();
@@ -192,7 +193,7 @@ abstract class V3WritesScenarios {
     void unguardedDirectoryDeleteIsNotSentTwice() {
         put("/d/old", "v");
         loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeletePrefix(Key.of("/d"))))
+        assertThat(task(Activity.DELETE).write(new Write.DeletePrefix(TreePath.of("/d"))))
                 .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/d/new")).isEqualTo("v");
     }
@@ -219,7 +220,7 @@ abstract class V3WritesScenarios {
         assertThat(report.totalCount()).isEqualTo(5);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder(Key.of("/d/modified"), Key.of("/d/sub/new"))
+                .containsExactlyInAnyOrder(TreePath.of("/d/modified"), TreePath.of("/d/sub/new"))
                 .allMatch(key -> value(key.toString()).equals("theirs"));
         assertThat(keysOf(lease)).isEmpty();
     }
@@ -243,12 +244,12 @@ abstract class V3WritesScenarios {
     void reattachesRestoredKeyToSurvivingLease() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
-        Writes.applied(other, Write.delete(Key.of("/restored/alive")));
-        var deleted = session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
+        Writes.applied(other, Write.delete(TreePath.of("/restored/alive")));
+        var deleted = session.past().orElseThrow().deleted(TreePath.of("/restored"), 10_000);
         List<KeyEntry> nodes = new ArrayList<>();
         for (Deletion deletion : deleted.deletions()) {
             KeyAccess before = session.pastRevisions().orElseThrow().keysAt(deletion.revision() - 1);
-            List<Key> names = List.of(deletion.keys().getFirst().key());
+            List<TreePath> names = List.of(deletion.keys().getFirst().key());
             nodes.addAll(before.readAll(names));
         }
 
@@ -268,11 +269,11 @@ abstract class V3WritesScenarios {
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
         assertThat(value("/a/sub/two")).isEqualTo("2");
-        assertThat(keys.findInTree(Key.of("/b"))).isEmpty();
+        assertThat(keys.findInTree(TreePath.of("/b"))).isEmpty();
 
         assertThat(take(Direction.REDO).failures()).isEmpty();
         assertThat(value("/b/sub/two")).isEqualTo("2");
-        assertThat(keys.findInTree(Key.of("/a"))).isEmpty();
+        assertThat(keys.findInTree(TreePath.of("/a"))).isEmpty();
     }
 
     @Test
@@ -318,7 +319,7 @@ abstract class V3WritesScenarios {
 
         assertAllDone(run(plan(Kind.MOVE, "/a", "/b")), 3);
 
-        assertThat(keys.findInTree(Key.of("/a"))).isEmpty();
+        assertThat(keys.findInTree(TreePath.of("/a"))).isEmpty();
         assertThat(read("/b/empty")).isInstanceOf(DirectoryNode.class);
         assertAllDone(take(Direction.UNDO), 3);
         assertThat(read("/a/empty")).isInstanceOf(DirectoryNode.class);
@@ -344,7 +345,7 @@ abstract class V3WritesScenarios {
         Plan plan = plan(Kind.IMPORT, "/", "/copy");
 
         assertThat(run(plan).failures())
-                .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
+                .containsExactly(new TaskFailure.Blocked(TreePath.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
         assertThat(value("/copy/k")).isEqualTo("with a slash");
     }
 
@@ -354,7 +355,7 @@ abstract class V3WritesScenarios {
         long shown = read("/a").modRevision();
         loseResponseWhen(() -> value("/a").equals("mine"), () -> put("/a", "theirs"));
 
-        assertThat(keys.save(Key.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
+        assertThat(keys.save(TreePath.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
                 .isInstanceOfSatisfying(
                         WriteOutcome.Applied.class,
                         done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
@@ -366,7 +367,7 @@ abstract class V3WritesScenarios {
     void doesNotRetryCreateAfterLostResponseAndConcurrentDelete() {
         loseResponseWhen(() -> value("/a").equals("v"), () -> delete("/a"));
 
-        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(keys.create(TreePath.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/a")).isEmpty();
     }
 
@@ -403,7 +404,7 @@ abstract class V3WritesScenarios {
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
 
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/d/"), UndoRejection.TOO_LARGE));
+                .containsExactly(new TaskFailure.Impossible(TreePath.of("/d/"), UndoRejection.TOO_LARGE));
     }
 
     @Test
@@ -427,7 +428,7 @@ abstract class V3WritesScenarios {
         assertThat(read("/big/49999").expires()).isFalse();
         assertAllDone(take(Direction.UNDO), 50_000);
 
-        assertThat(keys.findInTree(Key.of("/big"))).isEmpty();
+        assertThat(keys.findInTree(TreePath.of("/big"))).isEmpty();
         // Allow for extra requests: after a pause, the client checks the cluster's identity before it writes.
         assertThat(requestCount).hasValueLessThan(4 * transactions + 20);
     }
@@ -447,7 +448,7 @@ abstract class V3WritesScenarios {
         Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
         List<KeyEntry> nodes = IntStream.range(0, count)
                 .mapToObj(i -> new KeyEntry(
-                        Key.of(name.apply(i)),
+                        TreePath.of(name.apply(i)),
                         value,
                         Optional.empty(),
                         Optional.empty(),
@@ -479,19 +480,19 @@ abstract class V3WritesScenarios {
     private long putLeased(String... paths) throws Exception {
         long lease = other.leases().grant(Duration.ofSeconds(600));
         for (String path : paths) {
-            Writes.applied(other, Write.put(Key.of(path), Bytes.of("v"), new Ttl.OnLease(lease)));
+            Writes.applied(other, Write.put(TreePath.of(path), Bytes.of("v"), new Ttl.OnLease(lease)));
         }
         return lease;
     }
 
     private List<String> keysOf(long lease) throws Exception {
         return other.leases().read(lease).orElseThrow().keys().stream()
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .toList();
     }
 
     KeyNode read(String path) throws EtcdException, InterruptedException {
-        return keys.findInTree(Key.of(path)).orElseThrow();
+        return keys.findInTree(TreePath.of(path)).orElseThrow();
     }
 
     KeyAccess task(Activity activity) {
@@ -499,7 +500,7 @@ abstract class V3WritesScenarios {
     }
 
     Plan plan(Kind kind, String source, String target) throws EtcdException, InterruptedException {
-        return new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, Key.of(source), Key.of(target)));
+        return new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
     }
 
     TaskReport run(Plan plan) {

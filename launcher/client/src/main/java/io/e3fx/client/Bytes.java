@@ -121,12 +121,12 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /** Whether the byte at the offset is the given ASCII character. */
-    boolean has(int offset, char ascii) {
+    public boolean has(int offset, char ascii) {
         return offset < bytes.length && bytes[offset] == ascii;
     }
 
     /** Replaces every occurrence of one ASCII character with another. */
-    Bytes replace(char from, char to) {
+    public Bytes replace(char from, char to) {
         byte[] replaced = bytes.clone();
         for (int i = indexOf(from, 0); i >= 0; i = indexOf(from, i + 1)) {
             replaced[i] = (byte) to;

@@ -6,10 +6,12 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdError;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class KeyAccessTest {
-    private static final Key KEY = Key.of("/dir/key");
+    private static final TreePath KEY = TreePath.of("/dir/key");
     private static final Bytes VALUE = Bytes.of("value");
     private static final Write CREATE = Write.create(KEY, VALUE, Ttl.NONE);
 

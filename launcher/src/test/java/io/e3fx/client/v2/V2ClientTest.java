@@ -11,17 +11,17 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.Key;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,14 @@ class V2ClientTest {
     private static final String SET = "{\"action\":\"set\",\"node\":" + NODE + "}\n";
     private static final String GET = "{\"action\":\"get\",\"node\":" + NODE + "}\n";
     private static final V2Node FOO = new V2Node(
-            Key.of("/foo"), Optional.of(Bytes.of("bar")), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
+            TreePath.of("/foo"),
+            Optional.of(Bytes.of("bar")),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            27,
+            20);
 
     @Test
     void replyCarriesIndexesClusterIdAndEndpoint() throws Exception {
@@ -88,7 +95,7 @@ class V2ClientTest {
                 V2Client client = client(broken.endpoint(), whole.endpoint())) {
             List<String> reported = new ArrayList<>();
             long[] bytes = new long[1];
-            Reply<V2Node> reply = client.list(Key.of("/d"), new Listing() {
+            Reply<V2Node> reply = client.list(TreePath.of("/d"), new Listing() {
                 @Override
                 public void begin() {
                     reported.clear();
@@ -391,9 +398,9 @@ class V2ClientTest {
                     out.flush();
                 });
                 V2Client client = client(member.endpoint())) {
-            assertThat(client.exists(Key.of("/known")).value()).isTrue();
-            assertThat(client.exists(Key.of("/other")).value()).isFalse();
-            assertThat(client.exists(Key.of("/known")).raftTerm()).hasValue(4);
+            assertThat(client.exists(TreePath.of("/known")).value()).isTrue();
+            assertThat(client.exists(TreePath.of("/other")).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/known")).raftTerm()).hasValue(4);
         }
     }
 

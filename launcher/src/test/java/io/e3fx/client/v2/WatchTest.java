@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class WatchTest {
                 });
                 V2Client client = client(member)) {
             Reply<Optional<Event>> reply =
-                    client.poll(Watch.subtree(Key.of("/a b")).from(9), LONG);
+                    client.poll(Watch.subtree(TreePath.of("/a b")).from(9), LONG);
 
             assertThat(reply.value()).map(e -> e.node().modRevision()).contains(9L);
             assertThat(reply.etcdIndex()).hasValue(27);
@@ -54,7 +54,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            Reply<Optional<Event>> reply = client.poll(Watch.key(Key.of("/a")), Duration.ofMillis(20));
+            Reply<Optional<Event>> reply = client.poll(Watch.key(TreePath.of("/a")), Duration.ofMillis(20));
 
             assertThat(reply.value()).isEmpty();
             assertThat(reply.etcdIndex()).hasValue(27);
@@ -69,7 +69,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")), LONG))
+            assertThatThrownBy(() -> client.poll(Watch.key(TreePath.of("/a")), LONG))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("closed the watch");
         }
@@ -88,7 +88,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            Reply<V2Response> reply = client.await(Watch.key(Key.of("/a")));
+            Reply<V2Response> reply = client.await(Watch.key(TreePath.of("/a")));
 
             assertThat(reply.value().node().modRevision()).isEqualTo(28);
             assertThat(member.lines())
@@ -103,7 +103,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.await(Watch.key(Key.of("/a"))))
+            assertThatThrownBy(() -> client.await(Watch.key(TreePath.of("/a"))))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("closed the watch");
             assertThat(member.lines()).hasSize(5);
@@ -120,7 +120,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            FutureTask<Reply<V2Response>> waiting = new FutureTask<>(() -> client.await(Watch.key(Key.of("/a"))));
+            FutureTask<Reply<V2Response>> waiting = new FutureTask<>(() -> client.await(Watch.key(TreePath.of("/a"))));
             Thread thread = Thread.ofVirtual().start(waiting);
             started.await();
             thread.interrupt();
@@ -137,7 +137,7 @@ class WatchTest {
                         "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\","
                                 + "\"cause\":\"the requested history has been cleared [9/1]\",\"index\":1009}\n");
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")).from(1), LONG))
+            assertThatThrownBy(() -> client.poll(Watch.key(TreePath.of("/a")).from(1), LONG))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
                             e -> assertThat(ErrorCode.of(e.error())).isEqualTo(ErrorCode.EVENT_INDEX_CLEARED));
@@ -155,7 +155,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member);
-                WatchStream stream = client.stream(Watch.subtree(Key.ROOT))) {
+                WatchStream stream = client.stream(Watch.subtree(TreePath.ROOT))) {
             assertThat(stream.start().etcdIndex()).hasValue(27);
             assertThat(List.of(next(stream), next(stream), next(stream))).containsExactly(28L, 29L, 30L);
             assertThat(member.lines()).containsExactly("GET /v2/keys/?recursive=true&stream=true&wait=true");
@@ -172,7 +172,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
+            WatchStream stream = client.stream(Watch.key(TreePath.of("/a")));
             assertThat(next(stream)).isEqualTo(28);
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread.ofVirtual().start(waiting);
@@ -193,7 +193,7 @@ class WatchTest {
             await(never);
         })) {
             V2Client client = client(member);
-            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
+            WatchStream stream = client.stream(Watch.key(TreePath.of("/a")));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread.ofVirtual().start(waiting);
 
@@ -212,7 +212,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
+            WatchStream stream = client.stream(Watch.key(TreePath.of("/a")));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread thread = Thread.ofVirtual().start(waiting);
 
@@ -237,8 +237,8 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member);
-                WatchStream ended = client.stream(Watch.key(Key.of("/ended")));
-                WatchStream broken = client.stream(Watch.key(Key.of("/broken")))) {
+                WatchStream ended = client.stream(Watch.key(TreePath.of("/ended")));
+                WatchStream broken = client.stream(Watch.key(TreePath.of("/broken")))) {
             bothOpen.countDown();
             assertThat(ended.next()).isEmpty();
             assertThatThrownBy(broken::next).isInstanceOf(UnavailableException.class);
@@ -257,7 +257,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = new V2Client(List.of(member.endpoint()), limits);
-                WatchStream stream = client.stream(Watch.key(Key.of("/a")))) {
+                WatchStream stream = client.stream(Watch.key(TreePath.of("/a")))) {
             assertThat(next(stream)).isEqualTo(28);
             assertThatThrownBy(stream::next)
                     .isInstanceOf(UnavailableException.class)

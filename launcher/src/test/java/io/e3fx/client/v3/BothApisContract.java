@@ -6,14 +6,14 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.Writes;
@@ -36,7 +36,7 @@ interface BothApisContract extends ContractPart {
         assertRejected(() -> client.compareAndDelete("/two/a", Guard.modRevision(created)), ErrorCode.COMPARE_FAILED);
         assertRejected(() -> client.deleteDirectory("/two"), ErrorCode.DIRECTORY_NOT_EMPTY);
         assertThat(client.get("/two/a").value().value()).contains(Bytes.of("2 & \u00fc"));
-        assertThat(connect().keys().readAll(List.of(Key.of("/two/a")))).isEmpty();
+        assertThat(connect().keys().readAll(List.of(TreePath.of("/two/a")))).isEmpty();
         client.deleteRecursively("/two");
         assertRejected(() -> client.get("/two/a"), Reason.NOT_FOUND);
     }
@@ -49,7 +49,7 @@ interface BothApisContract extends ContractPart {
         long second = set(writer, "/resumed", Ttl.NONE);
         ClusterClient reader = writer.via(servers().endpoints().getLast());
         reader.confirm();
-        try (WatchStream watch = reader.follow(Key.ROOT, first)) {
+        try (WatchStream watch = reader.follow(TreePath.ROOT, first)) {
             List<Long> missed = new ArrayList<>();
             assertThat(watch.catchUp(second, event -> missed.add(event.node().modRevision())))
                     .isTrue();
@@ -66,7 +66,7 @@ interface BothApisContract extends ContractPart {
         client.maintenance().compact(set(client, "/compacted", Ttl.NONE));
         assertRejected(
                 () -> {
-                    try (WatchStream watch = client.follow(Key.ROOT, first)) {
+                    try (WatchStream watch = client.follow(TreePath.ROOT, first)) {
                         var _ = watch.next();
                     }
                 },
@@ -78,12 +78,12 @@ interface BothApisContract extends ContractPart {
     default void keyExpiresAfterItsTtl(ApiVersion api) throws Exception {
         ClusterClient client = servers().client(api, options());
         Scheduler clock = options().scheduler();
-        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
             long start = clock.nanoTime();
             long created = set(client, "/expiring", new Ttl.Seconds(2));
             assertThat(watch.next().orElseThrow().node().modRevision()).isEqualTo(created);
             Event expired = watch.next().orElseThrow();
-            assertThat(expired.node().key()).isEqualTo(Key.of("/expiring"));
+            assertThat(expired.node().key()).isEqualTo(TreePath.of("/expiring"));
             assertThat(expired.label()).isEqualTo(api == ApiVersion.V2 ? "expire" : "delete");
             assertThat(clock.since(start)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(60));
         }
@@ -101,7 +101,7 @@ interface BothApisContract extends ContractPart {
     }
 
     private static long set(ClusterClient client, String key, Ttl ttl) throws Exception {
-        return Writes.applied(client, Write.put(Key.of(key), Bytes.of("v"), ttl))
+        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of("v"), ttl))
                 .node()
                 .modRevision();
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
@@ -102,7 +102,7 @@ class ChangeStreamTest {
                 .addEvents(delete)
                 .build());
         dropsConnection = true;
-        try (WatchStream watch = client.follow(Key.ROOT, 10)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 10)) {
             assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
         }
 
@@ -115,7 +115,7 @@ class ChangeStreamTest {
     }
 
     private void catchUp() throws Exception {
-        try (WatchStream watch = client.follow(Key.ROOT, 10)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 10)) {
             assertThat(watch.catchUp(
                             REVISION,
                             event -> delivered.add(event.label().toUpperCase(Locale.ROOT) + " "

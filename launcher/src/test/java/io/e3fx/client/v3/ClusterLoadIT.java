@@ -9,18 +9,18 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -142,7 +142,7 @@ class ClusterLoadIT {
                         .ifPresent(found -> rangeEnds.add(found.group())));
         Children children = new Children(true);
         try (V3Client recorded = new V3Client(writer.endpoints(), options)) {
-            recorded.keys().list(Key.of("/windows"), children);
+            recorded.keys().list(TreePath.of("/windows"), children);
         }
         assertThat(children.values().stream().sorted().toList())
                 .isEqualTo(keys.stream().sorted().toList());
@@ -176,7 +176,7 @@ class ClusterLoadIT {
         for (int count : List.of(MAX_TXN_OPS, MAX_TXN_OPS + 1, 100)) {
             List<String> keys = names(count, i -> "/ops" + count + "/" + i);
             put(keys);
-            assertThat(client.keys().readAll(keys.stream().map(Key::of).toList()))
+            assertThat(client.keys().readAll(keys.stream().map(TreePath::of).toList()))
                     .extracting(node -> node.value().orElseThrow().text())
                     .isEqualTo(keys);
         }
@@ -186,9 +186,9 @@ class ClusterLoadIT {
     @EnumSource
     void listsOnlyKeysAndReadsValuesInOneBatch(Kind kind) throws Exception {
         connect(kind);
-        List<Key> keys =
-                names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
-        for (Key key : keys) {
+        List<TreePath> keys =
+                names(16, "/rows/%02d"::formatted).stream().map(TreePath::of).toList();
+        for (TreePath key : keys) {
             Writes.applied(writer, Write.put(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
         }
         Children children = list("/rows", new Children(false));
@@ -217,7 +217,7 @@ class ClusterLoadIT {
             }
         };
         assertThat(client.keys()
-                        .scan(Scan.atOneRevision(List.of(Key.of("/export"))), children)
+                        .scan(Scan.atOneRevision(List.of(TreePath.of("/export"))), children)
                         .revision())
                 .hasValue(revision);
         assertThat(children.values().stream().sorted().toList())
@@ -233,7 +233,7 @@ class ClusterLoadIT {
                 });
             }
         };
-        assertThatThrownBy(() -> client.keys().scan(Scan.atOneRevision(List.of(Key.of("/export"))), compacting))
+        assertThatThrownBy(() -> client.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/export"))), compacting))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
@@ -245,7 +245,7 @@ class ClusterLoadIT {
         connect(kind);
         Bytes value = Bytes.of(new byte[1_000_000]);
         for (int i = 0; i < 20; i++) {
-            Writes.applied(writer, Write.put(Key.of("/heavy/" + i), value, Ttl.NONE));
+            Writes.applied(writer, Write.put(TreePath.of("/heavy/" + i), value, Ttl.NONE));
         }
         Children children = new Children(true) {
             @Override
@@ -254,7 +254,7 @@ class ClusterLoadIT {
                 super.received(total);
             }
         };
-        client.keys().scan(Scan.atOneRevision(List.of(Key.of("/heavy"))), children);
+        client.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/heavy"))), children);
         assertThat(children.nodes).hasSize(20);
     }
 
@@ -270,11 +270,11 @@ class ClusterLoadIT {
     @EnumSource
     void watchSendsNoExtraRequestsForLeasedPuts(Kind kind) throws Exception {
         connect(kind);
-        try (WatchStream watch = client.follow(Key.of("/leased"), 0)) {
+        try (WatchStream watch = client.follow(TreePath.of("/leased"), 0)) {
             requests.set(0);
             for (int i = 0; i < 10; i++) {
                 long lease = KeyExpirations.grant(writer.calls(), 600);
-                Writes.applied(writer, Write.put(Key.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
+                Writes.applied(writer, Write.put(TreePath.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
                 KeyNode node = until(watch, "/leased/" + i).getLast().node();
                 assertThat(node.lease()).isEqualTo(lease);
                 assertThat(node.expiration()).isEmpty();
@@ -290,13 +290,13 @@ class ClusterLoadIT {
         List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
         put(keys);
         list("/queue", new Children(false));
-        try (WatchStream watch = client.follow(Key.of("/queue"), 0)) {
+        try (WatchStream watch = client.follow(TreePath.of("/queue"), 0)) {
             requests.set(0);
             for (String key : keys) {
-                Writes.applied(writer, Write.delete(Key.of(key)));
+                Writes.applied(writer, Write.delete(TreePath.of(key)));
                 assertThat(until(watch, key)).hasSize(1);
             }
-            assertThat(watch.next().orElseThrow().node().key()).isEqualTo(Key.of("/queue/jobs"));
+            assertThat(watch.next().orElseThrow().node().key()).isEqualTo(TreePath.of("/queue/jobs"));
             assertThat(requests).hasValueLessThanOrEqualTo(3);
         }
     }
@@ -309,9 +309,9 @@ class ClusterLoadIT {
         put(keys);
         list("/", new Children(false));
         list("/locks", new Children(false));
-        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
             for (String key : keys) {
-                Writes.applied(writer, Write.delete(Key.of(key)));
+                Writes.applied(writer, Write.delete(TreePath.of(key)));
             }
             long last = set("/zz-last");
             requests.set(0);
@@ -386,13 +386,13 @@ class ClusterLoadIT {
     }
 
     private long set(String key) throws EtcdException, InterruptedException {
-        return Writes.applied(writer, Write.put(Key.of(key), Bytes.of("v"), Ttl.NONE))
+        return Writes.applied(writer, Write.put(TreePath.of(key), Bytes.of("v"), Ttl.NONE))
                 .node()
                 .modRevision();
     }
 
     private Children list(String directory, Children children) throws Exception {
-        client.keys().list(Key.of(directory), children);
+        client.keys().list(TreePath.of(directory), children);
         return children;
     }
 
@@ -401,7 +401,7 @@ class ClusterLoadIT {
         List<Event> events = new ArrayList<>();
         do {
             events.add(watch.next().orElseThrow());
-        } while (!events.getLast().node().key().equals(Key.of(key)));
+        } while (!events.getLast().node().key().equals(TreePath.of(key)));
         return events;
     }
 

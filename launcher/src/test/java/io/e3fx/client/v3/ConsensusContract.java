@@ -7,15 +7,15 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 interface ConsensusContract extends ContractPart {
 
-    Write PUT = Write.put(Key.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
+    Write PUT = Write.put(TreePath.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
     PutRequest RAW_PUT = PutRequest.newBuilder()
             .setKey(Pairs.bytes(PUT.key().bytes()))
             .setValue(Pairs.bytes(PUT.value()))
@@ -74,7 +74,7 @@ interface ConsensusContract extends ContractPart {
             Writes.applied(servers().client(api, options()).via(follower), PUT);
         }
         ClusterClient v2 = servers().client(ApiVersion.V2, options()).via(follower);
-        try (WatchStream watch = v2.follow(Key.ROOT, 0)) {
+        try (WatchStream watch = v2.follow(TreePath.ROOT, 0)) {
             servers().kill(leader);
             Endpoint next = servers().awaitLeader();
 

@@ -7,18 +7,18 @@ import static org.junit.jupiter.api.Assumptions.assumingThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyHistory.Coverage;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Watch.Scope;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch.Scope;
 import io.e3fx.launcher.etcdctl.Relay;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.Writes;
@@ -100,7 +100,7 @@ class KeyHistoryIT {
     @Test
     void doesNotFetchUnrelatedKeys() throws Exception {
         set("/small/a", "1");
-        Writes.applied(client, Write.delete(Key.of("/small/a")));
+        Writes.applied(client, Write.delete(TreePath.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
         long before = responseBytes();
         Past directory = past(client, "/small", Scope.SUBTREE);
@@ -180,11 +180,11 @@ class KeyHistoryIT {
     @Test
     void clientAtPastRevisionOmitsTtlsAndRejectsWrites() throws Exception {
         set("/then/sub/gone", "1");
-        Key leased = Key.of("/then/leased");
+        TreePath leased = TreePath.of("/then/leased");
         KeyNode before = Writes.applied(client, Write.put(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
                 .node();
         ClusterClient pinned = client.at(before.modRevision());
-        Writes.applied(client, new Write.DeletePrefix(Key.of("/then")));
+        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/then")));
         set("/then/leased", "new");
         long newest = set("/then/later", "new");
 
@@ -195,7 +195,7 @@ class KeyHistoryIT {
         assertThat(read.value()).hasValue(Bytes.of("old"));
         assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
         assertThat(read.expiration()).isEmpty();
-        assertThat(pinned.keys().readAll(List.of(leased, Key.of("/then/later"))))
+        assertThat(pinned.keys().readAll(List.of(leased, TreePath.of("/then/later"))))
                 .containsExactly((KeyEntry) read);
         assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modRevision()));
 
@@ -217,7 +217,7 @@ class KeyHistoryIT {
         };
         // Listing the root takes several requests, so the compaction falls between two of them.
         assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
-        assertThatThrownBy(() -> pinned.keys().readAll(List.of(Key.of("/pin/b"))))
+        assertThatThrownBy(() -> pinned.keys().readAll(List.of(TreePath.of("/pin/b"))))
                 .hasMessageContaining("compacted");
         assertThatThrownBy(() -> children(pinned, "/pin", () -> null)).hasMessageContaining("compacted");
     }
@@ -227,14 +227,14 @@ class KeyHistoryIT {
     void compactionTruncatesHistory() throws Exception {
         long first = set("/a/key", "1");
         set("/a/key", "2");
-        Writes.applied(client, Write.delete(Key.of("/a/key")));
+        Writes.applied(client, Write.delete(TreePath.of("/a/key")));
         set("/a/key", "3");
         set("/ab", "no part of it");
         long compacted = set("/a/b/c", "4");
         assertThat(past(client, "/a/key", Scope.KEY).changes)
                 .containsExactly(
                         "CREATE /a/key null>1", "SET /a/key 1>2", "DELETE /a/key 2>null", "CREATE /a/key null>3");
-        Writes.applied(client, new Write.DeletePrefix(Key.of("/a")));
+        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/a")));
         assertThat(past(client, "/a/key", Scope.KEY).changes).hasSize(5).endsWith("DELETE /a/key 3>null");
 
         long newest = set("/a/key", "5");
@@ -260,8 +260,8 @@ class KeyHistoryIT {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         long revision = set("/app/other", "3");
-        Writes.applied(client, Write.delete(Key.of("/app/mine/b")));
-        Writes.applied(client, Write.delete(Key.of("/app/other")));
+        Writes.applied(client, Write.delete(TreePath.of("/app/mine/b")));
+        Writes.applied(client, Write.delete(TreePath.of("/app/other")));
         member.enableAuth();
         try (V3Client user = connect(member.options().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
@@ -303,7 +303,7 @@ class KeyHistoryIT {
     private static List<String> children(ClusterClient reader, String directory, Callable<?> afterFirstPage)
             throws Exception {
         Children children = new Children(afterFirstPage);
-        reader.keys().list(Key.of(directory), children);
+        reader.keys().list(TreePath.of(directory), children);
         return children.found;
     }
 
@@ -316,7 +316,7 @@ class KeyHistoryIT {
 
     private static Past past(V3Client reader, String key, Scope scope, long maxRevisions) throws Exception {
         List<String> changes = new ArrayList<>();
-        return new Past(reader.past(Key.of(key), scope, maxRevisions, event -> changes.add(text(event))), changes);
+        return new Past(reader.past(TreePath.of(key), scope, maxRevisions, event -> changes.add(text(event))), changes);
     }
 
     private static String text(Event event) {
@@ -333,7 +333,7 @@ class KeyHistoryIT {
     }
 
     private static long set(String key, String value) throws Exception {
-        return Writes.applied(client, Write.put(Key.of(key), Bytes.of(value), Ttl.NONE))
+        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of(value), Ttl.NONE))
                 .node()
                 .modRevision();
     }

@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.PutRequest;
@@ -58,7 +58,7 @@ interface KeysContract extends ContractPart {
                 .extracting(KeyNode::value)
                 .containsExactly(Optional.of(Bytes.of("v /t/a")));
         assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
-        assertThat(client.keys().findInTree(Key.of("/t/none"))).isEmpty();
+        assertThat(client.keys().findInTree(TreePath.of("/t/none"))).isEmpty();
     }
 
     @Test
@@ -69,13 +69,13 @@ interface KeysContract extends ContractPart {
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(DirectoryNode.class::isInstance);
-        assertThat(client.keys().readAll(List.of(Key.of("/e3w/empty"))))
+        assertThat(client.keys().readAll(List.of(TreePath.of("/e3w/empty"))))
                 .singleElement()
                 .matches(KeyEntry::isMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
-        Writes.applied(client, Write.delete(Key.of("/e3w/empty")));
-        Writes.applied(client, new Write.DeletePrefix(Key.of("/e3w/full")));
+        Writes.applied(client, Write.delete(TreePath.of("/e3w/empty")));
+        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/e3w/full")));
         assertThat(list(client, "/").names()).doesNotContain("e3w/");
     }
 
@@ -90,7 +90,7 @@ interface KeysContract extends ContractPart {
         var _ = client.calls().call(V3Method.TXN, many.build());
         put(client, "s:b/c", "2");
         put(client, "s", "3");
-        Key directory = Key.parse("s", ':');
+        TreePath directory = TreePath.parse("s", ':');
         assertThat(list(client, "/").nodes)
                 .extracting(KeyNode::key)
                 .contains(directory)
@@ -119,34 +119,37 @@ interface KeysContract extends ContractPart {
     default void writesCheckConditionsAndPreserveBinaryValues() throws Exception {
         V3Client client = connect();
         Bytes binary = Bytes.of(new byte[] {0, -1, 'a', -64, 10});
-        Event made = Writes.applied(client, Write.create(Key.of("/w/a"), binary, Ttl.NONE));
+        Event made = Writes.applied(client, Write.create(TreePath.of("/w/a"), binary, Ttl.NONE));
         assertThat(made.label()).isEqualTo("create");
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
-        conflicts(client, Write.create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
+        conflicts(client, Write.create(TreePath.of("/w/a"), Bytes.of("2"), Ttl.NONE));
         long index = made.node().modRevision();
         Event swapped = Writes.applied(
                 client,
                 new Write.Put(
-                        Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Guard.modRevision(index)));
+                        TreePath.of("/w/a"),
+                        Bytes.of("2"),
+                        new Ttl.Unchanged(Optional.empty()),
+                        Guard.modRevision(index)));
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        conflicts(client, new Write.Put(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Guard.modRevision(index)));
-        conflicts(client, new Write.Delete(Key.of("/w/a"), Guard.modRevision(index)));
-        conflicts(client, Write.update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE));
-        assertRejected(() -> Writes.applied(client, new DirectoryWrite.Delete(Key.of("/w"))), Reason.REJECTED);
-        assertThat(changes(client, Key.of("/w/a"), index))
+        conflicts(client, new Write.Put(TreePath.of("/w/a"), Bytes.of("3"), Ttl.NONE, Guard.modRevision(index)));
+        conflicts(client, new Write.Delete(TreePath.of("/w/a"), Guard.modRevision(index)));
+        conflicts(client, Write.update(TreePath.of("/w/none"), Bytes.of("1"), Ttl.NONE));
+        assertRejected(() -> Writes.applied(client, new DirectoryWrite.Delete(TreePath.of("/w"))), Reason.REJECTED);
+        assertThat(changes(client, TreePath.of("/w/a"), index))
                 .extracting(event -> event.node().value().orElse(Bytes.of("")))
                 .containsExactly(binary, Bytes.of("2"));
-        long before = Writes.applied(client, Write.create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
+        long before = Writes.applied(client, Write.create(TreePath.of("/w/b"), Bytes.of("1"), Ttl.NONE))
                 .node()
                 .modRevision();
-        Writes.applied(client, Write.delete(Key.of("/w/b")));
-        assertThat(changes(client, Key.of("/w/b"), before))
+        Writes.applied(client, Write.delete(TreePath.of("/w/b")));
+        assertThat(changes(client, TreePath.of("/w/b"), before))
                 .extracting(Event::label)
                 .as("events of a key that was created and deleted")
                 .containsExactly("create", "delete");
-        Writes.applied(client, new Write.DeletePrefix(Key.of("/w")));
-        conflicts(client, Write.delete(Key.of("/w/a")));
-        assertThat(changes(client, Key.of("/w/a"), swapped.node().modRevision() + 1))
+        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/w")));
+        conflicts(client, Write.delete(TreePath.of("/w/a")));
+        assertThat(changes(client, TreePath.of("/w/a"), swapped.node().modRevision() + 1))
                 .extracting(Event::label)
                 .containsExactly("delete");
     }
@@ -154,17 +157,17 @@ interface KeysContract extends ContractPart {
     @Test
     default void editKeepsTheLease() throws Exception {
         V3Client client = connect();
-        Event made = Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+        Event made = Writes.applied(client, Write.put(TreePath.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         Writes.applied(
                 client,
                 new Write.Put(
-                        Key.of("/lease/a"),
+                        TreePath.of("/lease/a"),
                         Bytes.of("2"),
                         new Ttl.Unchanged(Optional.empty()),
                         Guard.modRevision(made.node().modRevision())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
-        Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
+        Writes.applied(client, Write.put(TreePath.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
         assertThat(list(client, "/lease/a").itself.ttl()).isEmpty();
     }
 
@@ -175,21 +178,21 @@ interface KeysContract extends ContractPart {
         put(client, "/live/a", "1");
         list(client, "/");
         list(client, "/live");
-        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
             put(client, "/live/a/b", "2");
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/b");
             put(client, "/live/a", "3");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a own");
-            Writes.applied(client, Write.delete(Key.of("/live/a/b")));
+            Writes.applied(client, Write.delete(TreePath.of("/live/a/b")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/b");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a");
-            Writes.applied(client, Write.delete(Key.of("/live/a")));
+            Writes.applied(client, Write.delete(TreePath.of("/live/a")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/");
         }
-        try (WatchStream again = client.follow(Key.of("/live"), first)) {
+        try (WatchStream again = client.follow(TreePath.of("/live"), first)) {
             assertThat(nextEvent(again)).startsWith("CREATE /live");
         }
     }
@@ -197,11 +200,11 @@ interface KeysContract extends ContractPart {
     @Test
     default void keyKeepsItsModRevisionWhenItsDirectoryDisappears() throws Exception {
         V3Client client = connect();
-        Key key = Key.of("/uncovered");
+        TreePath key = TreePath.of("/uncovered");
         Event written = Writes.applied(client, Write.put(key, Bytes.of("1"), Ttl.NONE));
         put(client, "/uncovered/below", "2");
         list(client, "/");
-        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
             Event deleted = Writes.applied(client, Write.delete(key.child("below")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/below");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/");
@@ -222,9 +225,9 @@ interface KeysContract extends ContractPart {
         put(client, "/exact/a/below", "2");
         requests.clear();
 
-        assertThat(client.keys().get(Key.of("/exact/a")).flatMap(KeyNode::value))
+        assertThat(client.keys().get(TreePath.of("/exact/a")).flatMap(KeyNode::value))
                 .contains(Bytes.of("1"));
-        assertThat(client.keys().get(Key.of("/exact"))).isEmpty();
+        assertThat(client.keys().get(TreePath.of("/exact"))).isEmpty();
         assertThat(requests).hasSize(2).noneMatch(body -> body.contains("range_end"));
     }
 
@@ -235,7 +238,7 @@ interface KeysContract extends ContractPart {
         List<MemberStats.Role> roles = new ArrayList<>();
         for (Endpoint endpoint : servers().endpoints()) {
             roles.add(client.via(endpoint).stats().value().role());
-            assertThat(client.via(endpoint).exists(Key.ROOT).etcdIndex()).isPresent();
+            assertThat(client.via(endpoint).exists(TreePath.ROOT).etcdIndex()).isPresent();
         }
         assertThat(roles)
                 .containsExactlyInAnyOrder(
@@ -250,33 +253,33 @@ interface KeysContract extends ContractPart {
             put(root, "/zzz", "1");
             servers().enableAuth();
             V3Client user = connect(options().withCredentials(Servers.ANNA));
-            assertThat(user.exists(Key.ROOT).value()).isTrue();
+            assertThat(user.exists(TreePath.ROOT).value()).isTrue();
             assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
-            try (WatchStream watch = user.follow(Key.ROOT, 0)) {
-                Writes.applied(user, Write.put(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
+            try (WatchStream watch = user.follow(TreePath.ROOT, 0)) {
+                Writes.applied(user, Write.put(TreePath.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
                 assertThat(nextEvent(watch)).isEqualTo("CREATE /app/mine/b");
             }
             assertRejected(
-                    () -> Writes.applied(user, Write.put(Key.of("/zzz"), Bytes.of("2"), Ttl.NONE)),
+                    () -> Writes.applied(user, Write.put(TreePath.of("/zzz"), Bytes.of("2"), Ttl.NONE)),
                     Reason.PERMISSION_DENIED);
-            Writes.applied(user, Write.delete(Key.of("/app/mine/a")));
-            Writes.applied(user, Write.delete(Key.of("/app/mine/b")));
+            Writes.applied(user, Write.delete(TreePath.of("/app/mine/a")));
+            Writes.applied(user, Write.delete(TreePath.of("/app/mine/b")));
 
-            long revision = Writes.applied(user, Write.put(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
+            long revision = Writes.applied(user, Write.put(TreePath.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
                     .node()
                     .modRevision();
-            conflicts(user, new Write.DeletePrefix(Key.of("/app/mine"), OptionalLong.of(revision - 1)));
-            Writes.applied(user, new Write.DeletePrefix(Key.of("/app/mine"), OptionalLong.of(revision)));
+            conflicts(user, new Write.DeletePrefix(TreePath.of("/app/mine"), OptionalLong.of(revision - 1)));
+            Writes.applied(user, new Write.DeletePrefix(TreePath.of("/app/mine"), OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
 
             Permission ownKey = new Permission(new Permission.Keys.Key(Bytes.of("/app/mine")), Permission.Access.READ);
             AccountAccess accounts =
                     connect(options().withCredentials(Servers.ROOT)).accounts();
             accounts.apply(new AccountChange.GrantPermission("mine", ownKey));
-            Writes.applied(user, Write.put(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
+            Writes.applied(user, Write.put(TreePath.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
             var _ = user.refreshPermissions();
-            Writes.applied(user, new Write.DeletePrefix(Key.of("/app/mine")));
+            Writes.applied(user, new Write.DeletePrefix(TreePath.of("/app/mine")));
             assertThat(list(user, "/").names()).isEmpty();
         }
     }
@@ -289,8 +292,8 @@ interface KeysContract extends ContractPart {
         List<String> requests = new ArrayList<>();
         V3Client client = recording(requests);
         List<KeyNode> children = withValues(client, "/large");
-        try (WatchStream watch = client.follow(Key.of("/large"), 0)) {
-            Writes.applied(writer, new Write.DeletePrefix(Key.of("/large")));
+        try (WatchStream watch = client.follow(TreePath.of("/large"), 0)) {
+            Writes.applied(writer, new Write.DeletePrefix(TreePath.of("/large")));
             for (KeyNode child :
                     children.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
@@ -299,7 +302,7 @@ interface KeysContract extends ContractPart {
         // Add a key: before etcd 3.5.13, only a changed key count makes the client keep waiting for slow events.
         put(writer, "/large/last", "v");
         List<Event> history = new ArrayList<>();
-        client.past(Key.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
+        client.past(TreePath.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
         assertThat(history).hasSize(2 * count + 1);
         assertThat(requests)
                 .filteredOn(body -> body.contains("create_request"))
@@ -324,7 +327,7 @@ interface KeysContract extends ContractPart {
     default List<KeyNode> withValues(V3Client client, String directory) throws Exception {
         Children children = new Children();
         children.wantsValues = true;
-        client.keys().list(Key.of(directory), children);
+        client.keys().list(TreePath.of(directory), children);
         return children.nodes;
     }
 
@@ -350,7 +353,7 @@ interface KeysContract extends ContractPart {
                         conflict -> assertThat(conflict.key()).isEqualTo(write.key()));
     }
 
-    private static List<Event> changes(V3Client client, Key key, long since) throws Exception {
+    private static List<Event> changes(V3Client client, TreePath key, long since) throws Exception {
         List<Event> events = new ArrayList<>();
         long revisions = client.confirm().etcdIndex().orElseThrow() - since + 1;
         KeyHistory.Coverage coverage = client.past(key, Watch.Scope.KEY, revisions, events::add);
@@ -368,10 +371,10 @@ interface KeysContract extends ContractPart {
     }
 
     default Children list(V3Client client, String directory) throws Exception {
-        return list(client, Key.of(directory));
+        return list(client, TreePath.of(directory));
     }
 
-    default Children list(V3Client client, Key directory) throws Exception {
+    default Children list(V3Client client, TreePath directory) throws Exception {
         Children children = new Children();
         children.itself = client.keys().list(directory, children).node().orElseThrow();
         return children;

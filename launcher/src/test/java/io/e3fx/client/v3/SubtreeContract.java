@@ -3,13 +3,13 @@ package io.e3fx.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
@@ -27,16 +27,16 @@ interface SubtreeContract extends ContractPart {
     default void listsEachReadableKeyOnce() throws Exception {
         try (V3Client root = connect()) {
             Collected none = new Collected();
-            root.keys().scan(Scan.below(Key.ROOT, true), none);
+            root.keys().scan(Scan.below(TreePath.ROOT, true), none);
             assertThat(none.nodes).isEmpty();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
-            Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
+            Writes.applied(root, Write.put(TreePath.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Collected all = new Collected();
-            root.keys().scan(Scan.below(Key.ROOT, true), all);
+            root.keys().scan(Scan.below(TreePath.ROOT, true), all);
             assertThat(all.nodes).noneMatch(DirectoryNode.class::isInstance);
-            assertThat(all.tree(Key.ROOT))
+            assertThat(all.tree(TreePath.ROOT))
                     .containsExactly(
                             "/app/",
                             "/app/b-c",
@@ -53,27 +53,30 @@ interface SubtreeContract extends ContractPart {
                     .allMatch(node -> node.value().isPresent())
                     .filteredOn(node -> node.ttl().isPresent())
                     .extracting(KeyNode::key)
-                    .containsExactly(Key.of("/app/timed"));
+                    .containsExactly(TreePath.of("/app/timed"));
             Collected below = new Collected();
-            root.keys().scan(Scan.below(Key.of("/app/b"), true), below);
-            assertThat(below.tree(Key.of("/app/b"))).containsExactly("/app/b/c/", "/app/b/c/d");
+            root.keys().scan(Scan.below(TreePath.of("/app/b"), true), below);
+            assertThat(below.tree(TreePath.of("/app/b"))).containsExactly("/app/b/c/", "/app/b/c/d");
 
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
                 Collected mine = new Collected();
-                Scan.Coverage coverage = user.keys().scan(Scan.below(Key.ROOT, true), mine);
-                assertThat(mine.tree(Key.ROOT)).containsExactly("/app/", "/app/mine/", "/app/mine/a");
+                Scan.Coverage coverage = user.keys().scan(Scan.below(TreePath.ROOT, true), mine);
+                assertThat(mine.tree(TreePath.ROOT)).containsExactly("/app/", "/app/mine/", "/app/mine/a");
                 assertThat(user.keys().revisions().orElseThrow().unreadable())
                         .isEqualTo(coverage.unreadable())
                         .extracting(Object::toString)
                         .containsExactly("[\"\", /app/mine/)", "[/app/mine0, \u2026)");
                 mine.nodes.clear();
-                user.keys().scan(Scan.atOneRevision(List.of(Key.of("/app"))), mine);
+                user.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/app"))), mine);
                 assertThat(mine.names()).containsExactly("/app/mine/a");
                 assertThat(user.keys()
-                                .readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
+                                .readAll(List.of(
+                                        TreePath.of("/app/b"),
+                                        TreePath.of("/app/mine/a"),
+                                        TreePath.of("/app/mine/none"))))
                         .extracting(KeyNode::key)
-                        .containsExactly(Key.of("/app/mine/a"));
+                        .containsExactly(TreePath.of("/app/mine/a"));
             }
         }
     }
@@ -93,7 +96,7 @@ interface SubtreeContract extends ContractPart {
                     super.entry(entry);
                 }
             };
-            client.keys().scan(Scan.below(Key.of("/many"), true), listed);
+            client.keys().scan(Scan.below(TreePath.of("/many"), true), listed);
             assertThat(listed.names())
                     .isEqualTo(IntStream.range(0, 150)
                             .mapToObj("/many/%03d"::formatted)
@@ -123,8 +126,8 @@ interface SubtreeContract extends ContractPart {
         }
 
         /** Returns the names of the keys below a directory, including the intermediate directories. */
-        List<String> tree(Key top) {
-            Set<Key> seen = new HashSet<>(top.ancestors());
+        List<String> tree(TreePath top) {
+            Set<TreePath> seen = new HashSet<>(top.ancestors());
             seen.add(top);
             List<KeyNode> tree = new ArrayList<>();
             for (KeyNode node : nodes) {
@@ -151,7 +154,7 @@ interface SubtreeContract extends ContractPart {
     }
 
     private static long set(V3Client client, String key, int value) throws Exception {
-        return Writes.applied(client, Write.put(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
+        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
                 .node()
                 .modRevision();
     }

@@ -3,9 +3,9 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.MemberProcesses;
@@ -45,7 +45,7 @@ class BenchIT {
 
         assertThat(runResult.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
         try (ClusterClient client = new V2Client(endpoints())) {
-            assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/e3fx-bench")).value()).isFalse();
         }
     }
 
@@ -55,7 +55,7 @@ class BenchIT {
 
         assertThat(runResult.out()).containsPattern("txn +2 +[1-9]").containsPattern("watch +2 +[1-9]");
         try (ClusterClient client = new V3Client(endpoints(), ClientOptions.defaults())) {
-            assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/e3fx-bench")).value()).isFalse();
         }
     }
 

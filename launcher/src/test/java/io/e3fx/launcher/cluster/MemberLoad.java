@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.V2Client;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ final class MemberLoad implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try (V2Client client = new V2Client(List.of(node.endpoint()))) {
                 while (true) {
-                    Watch watch = Watch.subtree(Key.of(DIRECTORY)).from(next);
+                    Watch watch = Watch.subtree(TreePath.of(DIRECTORY)).from(next);
                     var event = client.poll(watch, Duration.ofSeconds(5)).value();
                     if (event.isPresent()) {
                         long index = event.get().node().modRevision();
@@ -136,7 +136,7 @@ final class MemberLoad implements AutoCloseable {
 
     private void stream(Watcher watcher, ChangingCluster.ClusterNode member) {
         try (V2Client client = new V2Client(List.of(member.endpoint()));
-                WatchStream stream = client.stream(Watch.subtree(Key.of(DIRECTORY)))) {
+                WatchStream stream = client.stream(Watch.subtree(TreePath.of(DIRECTORY)))) {
             watcher.fromIndex = stream.start().etcdIndex().orElseThrow() + 1;
             while (true) {
                 Optional<Event> event = stream.next();

@@ -12,12 +12,12 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -162,7 +162,7 @@ final class AccountFields {
 
     private void addPermission() {
         KeyspaceSession session = page.session();
-        Key directory = page.cluster().selectedDirectory();
+        TreePath directory = page.cluster().selectedDirectory();
         if (!directory.isRoot()) {
             first.setText(directory.toString() + session.access().separator());
         } else if (session.has(Trait.TEXT_PATHS)) {

@@ -3,7 +3,7 @@ package io.e3fx.app.cluster.health;
 import io.e3fx.app.session.members.MemberReads.Replica;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

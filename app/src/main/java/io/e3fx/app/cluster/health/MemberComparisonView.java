@@ -5,7 +5,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Function;
@@ -26,7 +26,7 @@ final class MemberComparisonView extends BorderPane {
     private final Label footer = Nodes.label("", "footer-text");
     private List<String> names = List.of();
 
-    MemberComparisonView(MemberComparisonViewModel model, Function<String, Key> parse, PageContext context) {
+    MemberComparisonView(MemberComparisonViewModel model, Function<String, TreePath> parse, PageContext context) {
         this.model = model;
         this.context = context;
         Controls ui = new Controls(context.texts(), "replicas");
@@ -47,7 +47,7 @@ final class MemberComparisonView extends BorderPane {
         setTop(Nodes.row("tool-head", Nodes.grow(typed), ui.button("read", Icon.REFRESH, read)));
         setBottom(Nodes.row("pane-footer", footer));
         model.keyProperty().subscribe(key -> {
-            typed.setText(key.map(Key::text).orElse(""));
+            typed.setText(key.map(TreePath::text).orElse(""));
             setCenter(key.isPresent() ? scroll : empty);
         });
         model.columnsProperty().subscribe(this::show);

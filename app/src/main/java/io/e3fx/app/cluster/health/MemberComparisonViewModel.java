@@ -11,9 +11,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class MemberComparisonViewModel {
     private final MemberReads reads;
     private final Supplier<ObservedCluster> cluster;
     private final Latest latest;
-    private final ReadOnlyObjectWrapper<Optional<Key>> key = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<TreePath>> key = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Column>> columns = new ReadOnlyObjectWrapper<>(List.of());
     private boolean isShown;
 
@@ -40,7 +40,7 @@ final class MemberComparisonViewModel {
         this.latest = new Latest(background);
     }
 
-    ReadOnlyObjectProperty<Optional<Key>> keyProperty() {
+    ReadOnlyObjectProperty<Optional<TreePath>> keyProperty() {
         return key.getReadOnlyProperty();
     }
 
@@ -49,8 +49,8 @@ final class MemberComparisonViewModel {
     }
 
     /** Starts comparing the given key. Passing the root key clears the comparison. */
-    void compare(Key next) {
-        Optional<Key> wanted = Optional.of(next).filter(candidate -> !candidate.isRoot());
+    void compare(TreePath next) {
+        Optional<TreePath> wanted = Optional.of(next).filter(candidate -> !candidate.isRoot());
         if (!wanted.equals(key.get())) {
             columns.set(List.of());
             key.set(wanted);
@@ -76,7 +76,7 @@ final class MemberComparisonViewModel {
         if (!isShown || key.get().isEmpty()) {
             return;
         }
-        Key wanted = key.get().get();
+        TreePath wanted = key.get().get();
         List<ObservedMember> members = cluster.get().members();
         latest.run(delay, () -> KeyComparison.compare(members, member -> read(member, wanted)), found -> {
             columns.set(found);
@@ -86,7 +86,8 @@ final class MemberComparisonViewModel {
         });
     }
 
-    private MemberReads.Replica read(ObservedMember member, Key wanted) throws EtcdException, InterruptedException {
+    private MemberReads.Replica read(ObservedMember member, TreePath wanted)
+            throws EtcdException, InterruptedException {
         if (!member.observedState().isUp()) {
             throw new ClientException(Reason.UNREACHABLE, member.name());
         }

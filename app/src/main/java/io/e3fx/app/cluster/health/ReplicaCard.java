@@ -11,7 +11,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.Locale;

@@ -13,8 +13,8 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
@@ -81,7 +81,7 @@ public final class LeasesTool implements Tool {
         form.destructive().paragraph(page.text(message, lease.keyCount()));
         if (lease.keyCount() > 0) {
             ListView<String> keys = page.controls(ID).named("column.attached", new ListView<>(), "revoked-keys");
-            lease.keys().stream().limit(MAX_LISTED_KEYS).map(Key::toString).forEach(keys.getItems()::add);
+            lease.keys().stream().limit(MAX_LISTED_KEYS).map(TreePath::toString).forEach(keys.getItems()::add);
             int more = lease.keyCount() - keys.getItems().size();
             if (more > 0) {
                 keys.getItems().add(page.text("transfer.more", more));

@@ -15,9 +15,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
@@ -56,7 +56,7 @@ final class LeasesView extends BorderPane {
     private final Label note;
     private final BooleanProperty isGranting = new SimpleBooleanProperty();
 
-    LeasesView(Page page, LeasesViewModel model, Consumer<Lease> revoke, Consumer<Key> reveal) {
+    LeasesView(Page page, LeasesViewModel model, Consumer<Lease> revoke, Consumer<TreePath> reveal) {
         this.page = page;
         this.model = model;
         ui = page.controls("leases");
@@ -135,10 +135,10 @@ final class LeasesView extends BorderPane {
                 }));
     }
 
-    private VBox details(Consumer<Lease> confirmRevoke, Consumer<Key> reveal) {
+    private VBox details(Consumer<Lease> confirmRevoke, Consumer<TreePath> reveal) {
         Label title = Nodes.label("", "section-title");
-        Table<Key> keys = ui.<Key>table("keys", "keys")
-                .column("attached", 200, Key::toString)
+        Table<TreePath> keys = ui.<TreePath>table("keys", "keys")
+                .column("attached", 200, TreePath::toString)
                 .onOpen(reveal);
         ToggleButton keep = ui.named("keep", new ToggleButton(), Styles.SMALL);
         keep.setOnAction(
@@ -225,7 +225,7 @@ final class LeasesView extends BorderPane {
         String more = lease.keyCount() > MAX_PREVIEWED_KEYS ? ", \u2026" : "";
         return lease.keys().stream()
                 .limit(MAX_PREVIEWED_KEYS)
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .collect(Collectors.joining(", ", "", more));
     }
 }

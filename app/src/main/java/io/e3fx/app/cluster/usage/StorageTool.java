@@ -13,7 +13,7 @@ import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.SnapshotUsage;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class StorageTool implements Tool {
         StorageTexts texts =
                 new StorageTexts(page.context().texts(), page.context().failureMessages());
         StorageView view = new StorageView(model, lastResponsivePoll(), isSnapshot, texts, name -> {
-            Key key = Key.of(name, page.session().access().separator());
+            TreePath key = TreePath.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
         });

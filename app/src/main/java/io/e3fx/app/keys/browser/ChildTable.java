@@ -5,7 +5,7 @@ import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.LineFlow;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,14 +21,14 @@ public final class ChildTable extends LineFlow<ChildRow> {
 
     private final Texts texts;
     private final InstantSource clock;
-    private final Consumer<Key> open;
+    private final Consumer<TreePath> open;
     private final UnaryOperator<TreeEntry> complete;
     private ChangeMarks marks = new ChangeMarks(0);
     private Children children = Children.none();
-    private Optional<Key> selected = Optional.empty();
+    private Optional<TreePath> selected = Optional.empty();
     private ColumnWidths columns = ColumnWidths.defaults();
 
-    ChildTable(Texts texts, InstantSource clock, Consumer<Key> open, UnaryOperator<TreeEntry> complete) {
+    ChildTable(Texts texts, InstantSource clock, Consumer<TreePath> open, UnaryOperator<TreeEntry> complete) {
         this.texts = texts;
         this.clock = clock;
         this.open = open;

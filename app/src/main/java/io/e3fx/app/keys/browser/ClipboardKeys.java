@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.TreeLine;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,14 +10,14 @@ import java.util.Optional;
  *
  * @param keys their paths, never including the root
  */
-record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
+record ClipboardKeys(List<TreePath> keys, TreeDrops.Kind kind) {
 
     ClipboardKeys {
         keys = keys.stream().filter(key -> !key.isRoot()).toList();
     }
 
     /** The directory that a drop on this line targets: the line's own directory, or a key's parent. */
-    static Key directoryOf(TreeLine line) {
+    static TreePath directoryOf(TreeLine line) {
         return line.isNode() && line.state() == TreeLine.State.LEAF
                 ? line.key().parent()
                 : line.row().path();
@@ -27,8 +27,8 @@ record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
      * Returns the directory that a drop on this line targets; empty if that directory is inside a dragged one, or if a
      * move would change nothing.
      */
-    Optional<Key> target(TreeLine line) {
-        Key directory = directoryOf(line);
+    Optional<TreePath> target(TreeLine line) {
+        TreePath directory = directoryOf(line);
         boolean isInside = keys.stream().anyMatch(key -> directory.isAtOrBelow(key));
         boolean isHome = kind == TreeDrops.Kind.MOVE
                 && keys.stream().allMatch(key -> key.parent().equals(directory));

@@ -13,8 +13,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
@@ -36,11 +36,11 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
 
     /** Actions that the table delegates to the enclosing window. */
     public interface Actions {
-        void open(Key path);
+        void open(TreePath path);
 
-        void newKey(Key directory);
+        void newKey(TreePath directory);
 
-        void newDirectory(Key directory);
+        void newDirectory(TreePath directory);
 
         /** Whether a directory can exist without keys. */
         default boolean hasDirectories() {
@@ -48,7 +48,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         }
 
         /** Deletes the directory after confirmation. */
-        void delete(Key directory);
+        void delete(TreePath directory);
     }
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -65,7 +65,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Button addKey;
     private final Button addDirectory;
     private final Subscriptions subscriptions = new Subscriptions();
-    private Optional<Key> shown = Optional.empty();
+    private Optional<TreePath> shown = Optional.empty();
 
     /**
      * Creates an empty table.
@@ -110,7 +110,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.subscribe((_, _) -> refresh()));
     }
 
-    public void show(Key directory) {
+    public void show(TreePath directory) {
         // Do this even if the directory is already shown, because it may have been deleted and restored.
         model.loader().ensureLoaded(directory);
         if (shown.equals(Optional.of(directory))) {
@@ -169,7 +169,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         shown.ifPresent(this::refresh);
     }
 
-    private void refresh(Key directory) {
+    private void refresh(TreePath directory) {
         Children now = model.treeProperty()
                 .get()
                 .listed(directory)
@@ -198,7 +198,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 status instanceof TreeRow.Unreadable unreadable ? unreadable.problem() : "");
     }
 
-    private String summary(Key directory, Children listed, Optional<TreeRow> status) {
+    private String summary(TreePath directory, Children listed, Optional<TreeRow> status) {
         Optional<String> total =
                 model.counts().of(TreeEntry.directory(directory, 0)).map(count -> CountTexts.keys(count, texts));
         if (status.isEmpty() && listed.directoryCount() == 0) {
@@ -209,7 +209,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         return total.map(keys -> texts.get("directory.total", keys, level)).orElse(level);
     }
 
-    private void withShown(Consumer<Key> action) {
+    private void withShown(Consumer<TreePath> action) {
         shown.ifPresent(action);
     }
 }

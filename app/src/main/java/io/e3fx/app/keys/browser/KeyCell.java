@@ -9,8 +9,8 @@ import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.text.Durations;
@@ -50,7 +50,7 @@ final class KeyCell extends HBox {
     private final Texts texts;
     private final InstantSource clock;
     private final KeyTreeViewModel model;
-    private final Map<Flag, Set<Key>> flags;
+    private final Map<Flag, Set<TreePath>> flags;
     private final Runnable focusTree;
     private final Consumer<TreeLine> activate;
     private final Region indent = new Region();
@@ -79,7 +79,7 @@ final class KeyCell extends HBox {
             KeyTreeViewModel model,
             Texts texts,
             InstantSource clock,
-            Map<Flag, Set<Key>> flags,
+            Map<Flag, Set<TreePath>> flags,
             Runnable focusTree,
             Consumer<TreeLine> activate) {
         this.texts = texts;

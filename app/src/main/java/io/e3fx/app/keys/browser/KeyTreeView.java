@@ -6,8 +6,8 @@ import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -44,12 +44,12 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private final KeyTreeViewModel model;
     private final Scheduler clock;
     private final LinesPane list;
-    private final Map<Key, Long> flashing = new HashMap<>();
+    private final Map<TreePath, Long> flashing = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
     private final Ticker flashes;
-    private final Map<Flag, Set<Key>> flags = new EnumMap<>(Map.of(Flag.CHANGED, flashing.keySet()));
+    private final Map<Flag, Set<TreePath>> flags = new EnumMap<>(Map.of(Flag.CHANGED, flashing.keySet()));
 
-    private Consumer<Key> opener = _ -> {};
+    private Consumer<TreePath> opener = _ -> {};
     private Optional<TreeDrag> drag = Optional.empty();
 
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
@@ -94,7 +94,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         drag.get().install(list);
     }
 
-    public void bind(Flag flag, ObservableValue<? extends Collection<Key>> keys) {
+    public void bind(Flag flag, ObservableValue<? extends Collection<TreePath>> keys) {
         subscriptions.add(keys.subscribe(now -> show(flag, now)));
     }
 
@@ -107,7 +107,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     }
 
     /** Sets the callback for a key that is opened with a double click or Enter. */
-    public void setOpener(Consumer<Key> opener) {
+    public void setOpener(Consumer<TreePath> opener) {
         this.opener = opener;
     }
 
@@ -138,14 +138,14 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list.requestFocus();
     }
 
-    private void show(Flag flag, Collection<Key> keys) {
-        Set<Key> next = Set.copyOf(keys);
+    private void show(Flag flag, Collection<TreePath> keys) {
+        Set<TreePath> next = Set.copyOf(keys);
         if (!next.equals(flags.put(flag, next))) {
             list.refresh();
         }
     }
 
-    private void flash(Set<Key> keys) {
+    private void flash(Set<TreePath> keys) {
         if (keys.isEmpty() || Platform.getPreferences().isReducedMotion()) {
             return;
         }

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,8 +39,8 @@ public final class TreeClipboard {
 
     /** Pastes into the selected directory, or the selected key's parent. Cut keys can be pasted only once. */
     public void paste() {
-        Key selected = model.selectedProperty().get().orElse(Key.ROOT);
-        Key directory = model.isDirectory(selected) ? selected : selected.parent();
+        TreePath selected = model.selectedProperty().get().orElse(TreePath.ROOT);
+        TreePath directory = model.isDirectory(selected) ? selected : selected.parent();
         held.ifPresent(keys -> {
             if (keys.kind() == TreeDrops.Kind.MOVE) {
                 held = Optional.empty();
@@ -51,18 +51,20 @@ public final class TreeClipboard {
 
     /** Copies the names of the selected keys to the system clipboard. */
     public void copyNames() {
-        put(model.selectedKeys(), key -> Key.of(key.name(), key.separator()).text());
+        put(
+                model.selectedKeys(),
+                key -> TreePath.of(key.name(), key.separator()).text());
     }
 
     private void take(TreeDrops.Kind kind) {
         ClipboardKeys next = new ClipboardKeys(model.selectedKeys(), kind);
         if (!next.keys().isEmpty()) {
             held = Optional.of(next);
-            put(next.keys(), Key::text);
+            put(next.keys(), TreePath::text);
         }
     }
 
-    private static void put(List<Key> keys, Function<Key, String> text) {
+    private static void put(List<TreePath> keys, Function<TreePath, String> text) {
         ClipboardContent content = new ClipboardContent();
         content.putString(keys.stream().map(text).collect(Collectors.joining("\n")));
         Clipboard.getSystemClipboard().setContent(content);

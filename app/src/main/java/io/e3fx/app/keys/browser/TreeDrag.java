@@ -2,8 +2,8 @@ package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeLine;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,17 +45,17 @@ final class TreeDrag {
     private final KeyTreeViewModel model;
     private final TreeDrops drops;
     private final DoubleFunction<TreeLine> lineAt;
-    private final Consumer<Optional<Key>> mark;
+    private final Consumer<Optional<TreePath>> mark;
     private final Scheduler clock;
     private final PauseTransition spring = new PauseTransition(SPRING);
     private final Timeline scrolling;
-    private Optional<List<Key>> dragged = Optional.empty();
+    private Optional<List<TreePath>> dragged = Optional.empty();
     private TreeDrops.Kind kind = TreeDrops.Kind.MOVE;
-    private Optional<Key> pressed = Optional.empty();
+    private Optional<TreePath> pressed = Optional.empty();
     private boolean isPrimary;
     private boolean isPrepared;
     private long holdUntilNanos;
-    private Optional<Key> over = Optional.empty();
+    private Optional<TreePath> over = Optional.empty();
     private double step;
 
     /**
@@ -70,7 +70,7 @@ final class TreeDrag {
             TreeDrops drops,
             Scheduler clock,
             DoubleFunction<TreeLine> lineAt,
-            Consumer<Optional<Key>> mark,
+            Consumer<Optional<TreePath>> mark,
             Consumer<Double> scroll) {
         this.model = model;
         this.drops = drops;
@@ -107,12 +107,12 @@ final class TreeDrag {
     }
 
     /** Sets the keys that are being dragged. */
-    void setDragged(List<Key> keys) {
+    void setDragged(List<TreePath> keys) {
         dragged = Optional.of(keys);
     }
 
     /** Returns the target directory for a drop on this line. */
-    Optional<Key> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
+    Optional<TreePath> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         if (dragged.isPresent()) {
             return new ClipboardKeys(dragged.get(), kind).target(line);
         }
@@ -121,8 +121,8 @@ final class TreeDrag {
 
     /** Drops the dragged keys or files on the line; returns false if it is not a valid target. */
     boolean drop(TreeLine line, List<File> files, TreeDrops.Kind kind) {
-        Optional<Key> directory = target(line, files, kind);
-        Optional<List<Key>> keys = dragged;
+        Optional<TreePath> directory = target(line, files, kind);
+        Optional<List<TreePath>> keys = dragged;
         dragged = Optional.empty();
         directory.ifPresent(to -> {
             if (keys.isPresent()) {
@@ -142,7 +142,7 @@ final class TreeDrag {
         if (!move.isDragDetect() || !isPrimary) {
             return;
         }
-        List<Key> keys = wanted();
+        List<TreePath> keys = wanted();
         if (!isPrepared && !keys.isEmpty()) {
             isPrepared = true;
             drops.prepareFiles(keys);
@@ -154,7 +154,7 @@ final class TreeDrag {
     }
 
     /** Returns the keys to drag: the selection plus the pressed key, which a Control-click may have deselected. */
-    private List<Key> wanted() {
+    private List<TreePath> wanted() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())
                 .distinct()
@@ -162,12 +162,12 @@ final class TreeDrag {
     }
 
     private void begin(Region list, MouseEvent drag) {
-        List<Key> keys = wanted();
+        List<TreePath> keys = wanted();
         if (keys.isEmpty() || !drag.isPrimaryButtonDown()) {
             return;
         }
         ClipboardContent content = new ClipboardContent();
-        content.putString(keys.stream().map(Key::text).collect(Collectors.joining("\n")));
+        content.putString(keys.stream().map(TreePath::text).collect(Collectors.joining("\n")));
         List<Path> files = drops.preparedFiles(keys);
         if (!files.isEmpty()) {
             content.putFiles(files.stream().map(Path::toFile).toList());
@@ -181,7 +181,7 @@ final class TreeDrag {
 
     private void over(Region list, DragEvent drag) {
         TreeLine line = lineAt.apply(drag.getY());
-        Optional<Key> target = target(line, drag.getDragboard().getFiles(), kind);
+        Optional<TreePath> target = target(line, drag.getDragboard().getFiles(), kind);
         if (target.isPresent()) {
             boolean isMove = dragged.isPresent() && kind == TreeDrops.Kind.MOVE;
             drag.acceptTransferModes(isMove ? TransferMode.MOVE : TransferMode.COPY);
@@ -192,7 +192,7 @@ final class TreeDrag {
         drag.consume();
     }
 
-    private void springOver(Optional<Key> directory) {
+    private void springOver(Optional<TreePath> directory) {
         if (!directory.equals(over)) {
             over = directory;
             spring.stop();

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,19 +13,19 @@ public interface TreeDrops {
     }
 
     /** Moves or copies keys and directories into a directory. */
-    void transfer(List<Key> keys, Key directory, Kind kind);
+    void transfer(List<TreePath> keys, TreePath directory, Kind kind);
 
     /** Imports files as keys into a directory. */
-    void files(List<Path> files, Key directory);
+    void files(List<Path> files, TreePath directory);
 
     /** Starts reading the keys into memory, in case they are dragged out of the window as files. */
-    void prepareFiles(List<Key> keys);
+    void prepareFiles(List<TreePath> keys);
 
     /** Whether the dragged keys are still being read. */
     boolean isPreparingFiles();
 
     /** The paths that the keys' files will have; empty until the keys have been read. */
-    List<Path> preparedFiles(List<Key> keys);
+    List<Path> preparedFiles(List<TreePath> keys);
 
     /** Begins to write the prepared files, because the drag has left the window. */
     void writeFiles();

@@ -5,7 +5,7 @@ import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import javafx.scene.input.KeyEvent;
@@ -88,7 +88,7 @@ final class TreeKeyBindings {
             model.close(line.key());
             return true;
         }
-        Key above = line.isNode() ? line.key().parent() : line.key();
+        TreePath above = line.isNode() ? line.key().parent() : line.key();
         return go(Math.max(0, model.linesProperty().get().indexOf(LineId.of(above))), press);
     }
 

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.drafts;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /**
@@ -24,7 +24,7 @@ public record Draft(KeyEntry base, Bytes text, Optional<UnfinishedMerge> merge) 
         return new Draft(base, text);
     }
 
-    public Key key() {
+    public TreePath key() {
         return base.key();
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.drafts;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
 import io.e3fx.files.Folders;
@@ -129,8 +129,9 @@ public final class DraftFiles {
     }
 
     /** Returns the draft's file. Its name is a hash, because a key may be too long or have illegal characters. */
-    private Path file(Key key) {
-        String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
+    private Path file(TreePath key) {
+        String name =
+                key + (key.separator() == TreePath.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));
         return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
     }

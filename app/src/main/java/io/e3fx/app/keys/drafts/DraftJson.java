@@ -3,8 +3,8 @@ package io.e3fx.app.keys.drafts;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.io.IOException;
@@ -94,13 +94,13 @@ final class DraftJson {
                 .orElseGet(() -> Bytes.ofBase64(json.require(name + BASE64, String.class)));
     }
 
-    private static Key key(JsonObject json) {
+    private static TreePath key(JsonObject json) {
         if (isFormat1(json)) {
             return Format1.key(json.require("key", String.class));
         }
         if (json.text("separator").length() != 1) {
             throw new IllegalArgumentException("invalid separator");
         }
-        return new Key(bytes(json, "key"), json.text("separator").charAt(0), json.require("own", Boolean.class));
+        return new TreePath(bytes(json, "key"), json.text("separator").charAt(0), json.require("own", Boolean.class));
     }
 }

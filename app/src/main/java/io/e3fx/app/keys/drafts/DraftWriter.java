@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.drafts;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ public final class DraftWriter {
 
     private final DraftFiles files;
     private final DraftLimits limits;
-    private final Map<Key, Draft> written = new HashMap<>();
+    private final Map<TreePath, Draft> written = new HashMap<>();
 
     public DraftWriter(DraftFiles files, DraftLimits limits) {
         this.files = files;
@@ -30,7 +30,7 @@ public final class DraftWriter {
      * @param problem the first I/O error; the next attempt retries everything that failed
      * @param omitted the keys whose drafts exceed the limits
      */
-    public record Outcome(Optional<String> problem, List<Key> omitted) {}
+    public record Outcome(Optional<String> problem, List<TreePath> omitted) {}
 
     public synchronized DraftFiles.Found load() throws IOException {
         DraftFiles.Found found = files.load();
@@ -39,9 +39,9 @@ public final class DraftWriter {
     }
 
     /** Writes new and changed drafts and deletes obsolete ones. At the limit, drafts already on disk take priority. */
-    public synchronized Outcome write(Map<Key, Draft> wanted) {
+    public synchronized Outcome write(Map<TreePath, Draft> wanted) {
         List<String> problems = new ArrayList<>();
-        List<Key> omitted = new ArrayList<>();
+        List<TreePath> omitted = new ArrayList<>();
         for (Draft draft : List.copyOf(written.values())) {
             if (!wanted.containsKey(draft.key()) && attempt(problems, () -> files.remove(draft))) {
                 written.remove(draft.key());
@@ -61,7 +61,7 @@ public final class DraftWriter {
         return new Outcome(problems.stream().findFirst(), List.copyOf(omitted));
     }
 
-    private List<Draft> ordered(Map<Key, Draft> wanted) {
+    private List<Draft> ordered(Map<TreePath, Draft> wanted) {
         return wanted.values().stream()
                 .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
                         .thenComparing(Draft::key))

@@ -4,7 +4,7 @@ import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftWriter;
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,10 +40,10 @@ final class DraftStore {
     private final List<Page> pages = new ArrayList<>();
 
     /** Drafts that no page owns. */
-    private final Map<Key, Draft> unowned = new HashMap<>();
+    private final Map<TreePath, Draft> unowned = new HashMap<>();
 
     private final Object lock = new Object();
-    private Map<Key, Draft> wanted = Map.of();
+    private Map<TreePath, Draft> wanted = Map.of();
     private boolean isScheduled;
 
     private boolean isLoading;
@@ -118,7 +118,7 @@ final class DraftStore {
         }
     }
 
-    private boolean isElsewhere(Key key, Page page) {
+    private boolean isElsewhere(TreePath key, Page page) {
         return pages.stream()
                 .anyMatch(other ->
                         other != page && other.editor.draftsProperty().get().containsKey(key));
@@ -131,14 +131,14 @@ final class DraftStore {
     }
 
     /** Returns all drafts to persist. If two pages have a draft of the same key, the first page wins. */
-    private Map<Key, Draft> all() {
-        Map<Key, Draft> all = new HashMap<>(unowned);
+    private Map<TreePath, Draft> all() {
+        Map<TreePath, Draft> all = new HashMap<>(unowned);
         pages.forEach(page -> page.editor.draftsProperty().get().forEach(all::putIfAbsent));
         return Map.copyOf(all);
     }
 
     private void scheduleWrite() {
-        Map<Key, Draft> next = all();
+        Map<TreePath, Draft> next = all();
         synchronized (lock) {
             wanted = next;
             if (isScheduled) {
@@ -154,7 +154,7 @@ final class DraftStore {
                 this::written);
     }
 
-    private Map<Key, Draft> take() {
+    private Map<TreePath, Draft> take() {
         synchronized (lock) {
             isScheduled = false;
             return wanted;

@@ -4,7 +4,7 @@ import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.DraftWriter;
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class Drafts {
     /** Notified of restored drafts and storage errors. */
     public interface Listener {
         /** Called when drafts were restored. The list is never empty. */
-        void restored(List<Key> keys);
+        void restored(List<TreePath> keys);
 
         /** Called when {@code count} files could not be read and were renamed. */
         void corrupt(int count);
@@ -55,7 +55,7 @@ public final class Drafts {
         record NotWritten(String problem) implements StorageError {}
 
         /** There are too many drafts, or too large ones. */
-        record LimitExceeded(List<Key> keys) implements StorageError {}
+        record LimitExceeded(List<TreePath> keys) implements StorageError {}
     }
 
     public Path home() {

@@ -5,7 +5,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Comparator;
 import java.util.function.Consumer;
@@ -15,7 +15,7 @@ import javafx.scene.layout.StackPane;
 public final class DraftsView extends StackPane {
 
     /** Shows the model's drafts; a click or Enter passes a draft's key to {@code open}. */
-    public DraftsView(EditorViewModel model, Consumer<Key> open, Texts texts, Subscriptions scope) {
+    public DraftsView(EditorViewModel model, Consumer<TreePath> open, Texts texts, Subscriptions scope) {
         Controls ui = new Controls(texts, "drafts");
         Table<Draft> table = ui.<Draft>table("list", "accessible")
                 .column("key", 600, draft -> draft.key().toString())

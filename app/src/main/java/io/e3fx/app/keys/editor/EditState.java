@@ -4,10 +4,10 @@ import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /**
@@ -20,16 +20,16 @@ public sealed interface EditState {
     record Nothing() implements EditState {}
 
     /** The node is being read. */
-    record Loading(Key key) implements EditState {}
+    record Loading(TreePath key) implements EditState {}
 
     /**
      * The key or directory does not exist.
      *
      * @param how the cause of the removal; unknown if a read found the key missing
      */
-    record Gone(Key key, Theirs.Removal how) implements EditState {}
+    record Gone(TreePath key, Theirs.Removal how) implements EditState {}
 
-    record Unreadable(Key key, EtcdException failure) implements EditState {}
+    record Unreadable(TreePath key, EtcdException failure) implements EditState {}
 
     /**
      * The server's version of a key or directory is shown.
@@ -148,7 +148,7 @@ public sealed interface EditState {
 
     /** An event that drives the state machine. */
     sealed interface Input {
-        record Selected(Optional<Key> key) implements Input {}
+        record Selected(Optional<TreePath> key) implements Input {}
 
         /** The key was read. */
         record Read(KeyNode node) implements Input {}
@@ -160,10 +160,10 @@ public sealed interface EditState {
         record Reread(KeyNode node) implements Input {}
 
         /** A read found that the key does not exist. */
-        record NotFound(Key key) implements Input {}
+        record NotFound(TreePath key) implements Input {}
 
         /** The key could not be read. */
-        record NotRead(Key key, EtcdException failure) implements Input {}
+        record NotRead(TreePath key, EtcdException failure) implements Input {}
 
         record Begin() implements Input {}
 
@@ -192,7 +192,7 @@ public sealed interface EditState {
         record ServerChanged(KeyNode node) implements Input {}
 
         /** The watch reported that the key was removed. */
-        record ServerRemoved(Key key, long modRevision, Theirs.Removal how) implements Input {}
+        record ServerRemoved(TreePath key, long modRevision, Theirs.Removal how) implements Input {}
 
         /** The user discarded the draft. */
         record Revert() implements Input {}
@@ -217,7 +217,7 @@ public sealed interface EditState {
     }
 
     /** The key that this state refers to. */
-    default Optional<Key> path() {
+    default Optional<TreePath> path() {
         return switch (this) {
             case Nothing _ -> Optional.empty();
             case Loading loading -> Optional.of(loading.key());

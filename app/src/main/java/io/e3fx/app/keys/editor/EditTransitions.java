@@ -15,11 +15,11 @@ import io.e3fx.app.keys.editor.EditState.Unreadable;
 import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Viewing;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /** The transitions of {@link EditState}. Stateless. */
@@ -58,7 +58,7 @@ final class EditTransitions {
         };
     }
 
-    private static boolean isAbout(EditState state, Key key) {
+    private static boolean isAbout(EditState state, TreePath key) {
         return state.path().filter(key::equals).isPresent();
     }
 
@@ -128,7 +128,7 @@ final class EditTransitions {
         return note instanceof Note.Conflict ? new Note.Renewed() : note;
     }
 
-    private static EditState notFound(EditState state, Key key) {
+    private static EditState notFound(EditState state, TreePath key) {
         return switch (state) {
             case Gone gone -> gone;
             case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
@@ -245,7 +245,7 @@ final class EditTransitions {
         if (isIncomplete || mayBeStale || saving.theirs() instanceof Theirs.Removed) {
             return comparing;
         }
-        Key key = saving.base().key();
+        TreePath key = saving.base().key();
         return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notFound(comparing, key));
     }
 

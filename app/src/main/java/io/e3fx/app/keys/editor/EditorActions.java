@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 
 /** Actions that the editor delegates to the enclosing window. */
 public interface EditorActions {
 
-    void open(Key path);
+    void open(TreePath path);
 
     /** Deletes the key or directory after confirmation. */
     void delete(KeyNode node);
@@ -15,7 +15,7 @@ public interface EditorActions {
     boolean hasHistory();
 
     /** Restores this key and the keys below it after confirmation. */
-    void restore(Key path);
+    void restore(TreePath path);
 
     /** Copies the text to the clipboard and notifies the user. */
     void copy(String text, String what);

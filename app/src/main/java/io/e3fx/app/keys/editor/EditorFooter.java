@@ -5,7 +5,7 @@ import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;

@@ -5,8 +5,8 @@ import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class EditorHeader extends HBox {
     private final Button delete;
     private final BooleanExpression isNotViewing;
     private final ToggleButton compare = new ToggleButton();
-    private Optional<Key> shownPath = Optional.empty();
+    private Optional<TreePath> shownPath = Optional.empty();
 
     /**
      * Creates an empty header.

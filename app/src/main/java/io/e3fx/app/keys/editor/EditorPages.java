@@ -7,9 +7,9 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class EditorPages implements AutoCloseable {
 
     private final EditorViewModel model;
     private final Background background;
-    private final Map<Key, Page> pages = new HashMap<>();
+    private final Map<TreePath, Page> pages = new HashMap<>();
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(VALUE);
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -79,7 +79,7 @@ final class EditorPages implements AutoCloseable {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)
                 && canMerge(editing.base(), editing.draft(), theirs)) {
-            Key key = editing.base().key();
+            TreePath key = editing.base().key();
             set(merging(value(editing.base()), editing.draft().text(), theirs, Optional.empty()));
             trackProgress(key);
         }
@@ -97,7 +97,7 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** Stores the merge's progress with the draft until the merge is applied or cancelled. */
-    private void trackProgress(Key key) {
+    private void trackProgress(TreePath key) {
         if (pages.get(key) instanceof Page.Merging merging && merging.theirs() instanceof KeyEntry theirs) {
             merging.merge().stateProperty().subscribe(state -> {
                 if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
@@ -108,7 +108,7 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** Resumes a merge that was stored with the draft, possibly by an earlier run of the app. */
-    private void resume(Key key, EditState state) {
+    private void resume(TreePath key, EditState state) {
         if (pages.containsKey(key)) {
             return;
         }
@@ -145,7 +145,7 @@ final class EditorPages implements AutoCloseable {
         return node.value().orElse(Bytes.EMPTY).text();
     }
 
-    private Optional<Key> key() {
+    private Optional<TreePath> key() {
         return model.stateProperty().get().path();
     }
 
@@ -154,7 +154,7 @@ final class EditorPages implements AutoCloseable {
         page.set(next);
     }
 
-    private void put(Key key, Page next) {
+    private void put(TreePath key, Page next) {
         Page before = pages.put(key, next);
         if (before != null && !before.equals(next)) {
             end(before);
@@ -193,8 +193,8 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** Drops the pages of drafts that were saved or discarded. */
-    private void forget(Set<Key> drafts) {
-        Optional<Key> shown = key();
+    private void forget(Set<TreePath> drafts) {
+        Optional<TreePath> shown = key();
         pages.entrySet().removeIf(entry -> {
             boolean isOver = !drafts.contains(entry.getKey()) && !shown.equals(Optional.of(entry.getKey()));
             if (isOver) {

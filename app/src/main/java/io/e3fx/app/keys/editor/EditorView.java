@@ -16,8 +16,8 @@ import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Function;
@@ -230,7 +230,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return merge;
     }
 
-    private Node[] restoreButtons(Key key) {
+    private Node[] restoreButtons(TreePath key) {
         if (!actions.hasHistory()) {
             return new Node[0];
         }

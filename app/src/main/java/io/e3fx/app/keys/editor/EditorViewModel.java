@@ -11,14 +11,14 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -45,26 +45,26 @@ public final class EditorViewModel {
     private final KeyAccess access;
     private final Background background;
     private final InstantSource clock;
-    private final Function<Key, Optional<KeyNode>> knownDirectory;
+    private final Function<TreePath, Optional<KeyNode>> knownDirectory;
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
-    private final Map<Key, EditState> retained = new HashMap<>();
+    private final Map<TreePath, EditState> retained = new HashMap<>();
 
     /** The unfinished merges. Only keys that have a draft have an entry. */
-    private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
+    private final Map<TreePath, UnfinishedMerge> merges = new HashMap<>();
 
-    private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyObjectWrapper<Set<Key>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
+    private final ReadOnlyObjectWrapper<Map<TreePath, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
 
     /**
      * Keys with an unsaved draft that came from disk or from another page. If the cluster has since been restored from
      * a snapshot, the draft's base revision may now refer to a different value.
      */
-    private final Set<Key> restoredKeys = new HashSet<>();
+    private final Set<TreePath> restoredKeys = new HashSet<>();
 
-    private Set<Key> open = Set.of();
+    private Set<TreePath> open = Set.of();
     private KeySource source;
     private boolean isHeld;
-    private Predicate<Key> elsewhere = _ -> false;
+    private Predicate<TreePath> elsewhere = _ -> false;
 
     /**
      * Creates an editor with no selection. This editor reads directories from the server instead of from a loaded tree.
@@ -82,7 +82,7 @@ public final class EditorViewModel {
             KeyAccess access,
             Background background,
             InstantSource clock,
-            Function<Key, Optional<KeyNode>> knownDirectory) {
+            Function<TreePath, Optional<KeyNode>> knownDirectory) {
         this.access = access;
         this.source = new KeySource.Live(access);
         this.background = background;
@@ -91,23 +91,23 @@ public final class EditorViewModel {
         state.subscribe(_ -> publishDrafts());
     }
 
-    ReadOnlyObjectProperty<Map<Key, Draft>> draftsProperty() {
+    ReadOnlyObjectProperty<Map<TreePath, Draft>> draftsProperty() {
         return drafts.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<Set<Key>> draftKeysProperty() {
+    public ReadOnlyObjectProperty<Set<TreePath>> draftKeysProperty() {
         return draftKeys.getReadOnlyProperty();
     }
 
     /** Blocks editing of keys that have a draft on another page. */
-    void yieldTo(Predicate<Key> isElsewhere) {
+    void yieldTo(Predicate<TreePath> isElsewhere) {
         elsewhere = isElsewhere;
     }
 
     /** Restores earlier drafts. A draft that this editor already has is newer and takes precedence. */
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
-            Key key = draft.key();
+            TreePath key = draft.key();
             restoredKeys.add(key);
             EditState restored = new EditState.Editing(
                     draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
@@ -125,7 +125,7 @@ public final class EditorViewModel {
         publishDrafts();
     }
 
-    private Optional<Bytes> retainedDraft(Key key) {
+    private Optional<Bytes> retainedDraft(TreePath key) {
         return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
@@ -135,12 +135,12 @@ public final class EditorViewModel {
     }
 
     /** Whether the key's current state is shown. */
-    private boolean isShown(Key key) {
+    private boolean isShown(TreePath key) {
         return !isPast() && state.get().path().filter(key::equals).isPresent();
     }
 
     private void publishDrafts() {
-        Map<Key, Draft> now = new HashMap<>();
+        Map<TreePath, Draft> now = new HashMap<>();
         retained.values().forEach(retainedState -> note(now, retainedState));
         if (isDraft(state.get())) {
             note(now, state.get());
@@ -152,7 +152,7 @@ public final class EditorViewModel {
         }
     }
 
-    private void note(Map<Key, Draft> noted, EditState state) {
+    private void note(Map<TreePath, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
                         state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
@@ -160,12 +160,12 @@ public final class EditorViewModel {
     }
 
     /** The key's unfinished merge, if any. */
-    Optional<UnfinishedMerge> merge(Key key) {
+    Optional<UnfinishedMerge> merge(TreePath key) {
         return Optional.ofNullable(merges.get(key));
     }
 
     /** Stores the merge's progress with the key's draft, or clears it if {@code merge} is empty. */
-    void storeMerge(Key key, Optional<UnfinishedMerge> merge) {
+    void storeMerge(TreePath key, Optional<UnfinishedMerge> merge) {
         if (!merge.equals(merge(key))) {
             merges.remove(key);
             merge.ifPresent(stored -> merges.put(key, stored));
@@ -177,12 +177,12 @@ public final class EditorViewModel {
         return state.getReadOnlyProperty();
     }
 
-    public Set<Key> draftKeys() {
+    public Set<TreePath> draftKeys() {
         return draftKeys.get();
     }
 
     /** Shows another key. The previous key's draft is retained until that key is selected again. */
-    public void select(Optional<Key> key) {
+    public void select(Optional<TreePath> key) {
         if (key.equals(state.get().path())) {
             return;
         }
@@ -197,14 +197,14 @@ public final class EditorViewModel {
                 .ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
     }
 
-    private void show(Optional<Key> key) {
+    private void show(Optional<TreePath> key) {
         Optional<EditState> back = key.filter(_ -> !isPast()).map(retained::remove);
         state.set(back.orElseGet(() -> EditState.initial().next(new Input.Selected(key))));
         reload();
     }
 
     /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
-    public void keepOpen(Collection<Key> paths) {
+    public void keepOpen(Collection<TreePath> paths) {
         open = Set.copyOf(paths);
         retained.entrySet()
                 .removeIf(
@@ -215,7 +215,7 @@ public final class EditorViewModel {
      * Returns the state to retain while another key is shown. A draft is always retained; an unedited value only if its
      * key is open.
      */
-    private Optional<EditState> stateToRetain(Key key, EditState left) {
+    private Optional<EditState> stateToRetain(TreePath key, EditState left) {
         if (isDraft(left)) {
             return Optional.of(left);
         }
@@ -314,7 +314,7 @@ public final class EditorViewModel {
             return;
         }
         KeyEntry base = saving.base();
-        Key key = base.key();
+        TreePath key = base.key();
         Bytes draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
             background.run(
@@ -358,9 +358,9 @@ public final class EditorViewModel {
 
     private void accept(Event event) {
         KeyNode node = event.node();
-        Set<Key> watched = new HashSet<>(retained.keySet());
+        Set<TreePath> watched = new HashSet<>(retained.keySet());
         state.get().path().ifPresent(watched::add);
-        for (Key key : watched) {
+        for (TreePath key : watched) {
             if (!concerns(event, key)) {
                 continue;
             }
@@ -377,8 +377,8 @@ public final class EditorViewModel {
      * Whether the event affects the key. A draft is unaffected when a v3 directory of the same name appears or
      * disappears; such an event has no previous node.
      */
-    private boolean concerns(Event event, Key key) {
-        Key changed = event.node().key();
+    private boolean concerns(Event event, TreePath key) {
+        TreePath changed = event.node().key();
         boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
         if (event.node() instanceof KeyEntry) {
             return key.equals(changed) || isDraftOfName;
@@ -392,7 +392,7 @@ public final class EditorViewModel {
     /**
      * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
      */
-    private void read(Key key, boolean hasDraft) {
+    private void read(TreePath key, boolean hasDraft) {
         KeySource from = source;
         Consumer<Input> done = input -> {
             if (hasDraft || (from.equals(source) && !isPast())) {
@@ -417,7 +417,7 @@ public final class EditorViewModel {
         return restoredKeys.contains(node.key()) ? new Input.Reread(node) : new Input.Read(node);
     }
 
-    private void saved(Key key, Input.Written written) {
+    private void saved(TreePath key, Input.Written written) {
         if (written.outcome() instanceof WriteOutcome.Applied) {
             restoredKeys.remove(key);
         }
@@ -437,7 +437,7 @@ public final class EditorViewModel {
     }
 
     /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */
-    private void handle(Key key, Input input) {
+    private void handle(TreePath key, Input input) {
         if (isShown(key)) {
             handleShown(input);
         } else if (retained.containsKey(key)) {

@@ -5,9 +5,9 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,7 +76,7 @@ final class LeaseRow extends PropertyLine {
     /** Polls the lease if a poll is due. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
-            Key requested = key.get().key();
+            TreePath requested = key.get().key();
             earliest = clock.instant().plus(MIN_INTERVAL);
             next = Instant.MAX;
             reading.run(() -> leases.ofKey(requested), response -> {

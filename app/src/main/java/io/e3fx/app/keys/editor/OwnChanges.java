@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -13,7 +13,7 @@ public interface OwnChanges {
      *
      * @param key the key, which may have been removed along with a parent directory
      */
-    Optional<String> changeSource(Key key, long modRevision);
+    Optional<String> changeSource(TreePath key, long modRevision);
 
     /** An observable that fires whenever this app records another change. */
     ObservableValue<?> known();

@@ -2,11 +2,11 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class TtlViewModel {
     private final Background background;
     private final InstantSource clock;
     private final Runnable reload;
-    private final BiConsumer<Key, Runnable> confirmDetach;
+    private final BiConsumer<TreePath, Runnable> confirmDetach;
     private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Ok());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
@@ -60,7 +60,7 @@ public final class TtlViewModel {
             Background background,
             InstantSource clock,
             Runnable reload,
-            BiConsumer<Key, Runnable> confirmDetach) {
+            BiConsumer<TreePath, Runnable> confirmDetach) {
         this.confirmDetach = confirmDetach;
         this.access = access;
         this.background = background;

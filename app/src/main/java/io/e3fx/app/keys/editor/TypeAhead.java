@@ -2,7 +2,7 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.text.TextView;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class TypeAhead {
 
     private final List<KeyEvent> held = new ArrayList<>();
     private final FxMailbox mailbox;
-    private Optional<Key> key = Optional.empty();
+    private Optional<TreePath> key = Optional.empty();
     private boolean isSaving;
 
     TypeAhead(Node value, FxMailbox mailbox) {

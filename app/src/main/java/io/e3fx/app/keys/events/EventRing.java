@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.events;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Watch;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ final class EventRing {
      * events for its contents.
      */
     static boolean isInScope(Watch watch, Event event) {
-        Key key = event.node().key();
+        TreePath key = event.node().key();
         boolean isInPlace = watch.scope() == Watch.Scope.KEY
                 ? key.bytes().equals(watch.key().bytes())
                 : key.isAtOrBelow(watch.key());

@@ -13,9 +13,9 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Controls;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class EventsTool implements Tool {
     private ToggleButton watchButton(Controls ui) {
         ToggleButton watch = ui.named("watch", new ToggleButton("", Icon.BELL.view()));
         watch.setTooltip(new Tooltip(page.text("menu.watch")));
-        ObservableValue<Key> followed =
+        ObservableValue<TreePath> followed =
                 model.stateProperty().map(state -> state.place().key());
         Runnable show = () -> watch.setSelected(isWatched(followed.getValue()));
         watch.setOnAction(_ -> {
@@ -126,7 +126,7 @@ public final class EventsTool implements Tool {
     }
 
     private String message(ObservedEvent newest, int count) {
-        Key key = newest.event().node().key();
+        TreePath key = newest.event().node().key();
         String value = TreeEntry.of(newest.event().node()).valuePreview();
         String one = newest.kind() == ObservedEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
@@ -148,15 +148,15 @@ public final class EventsTool implements Tool {
         follow(cluster.keys().selectedProperty().get().orElse(cluster.keys().top()));
     }
 
-    private void follow(Key path) {
+    private void follow(TreePath path) {
         model.follow(cluster.isDirectory(path) ? Watch.subtree(path) : Watch.key(path));
     }
 
-    private boolean isWatched(Key path) {
+    private boolean isWatched(TreePath path) {
         return marked.pathsProperty().get().contains(path);
     }
 
-    private void mark(Key path) {
+    private void mark(TreePath path) {
         if (HiddenKeys.isUnwatched(cluster.access(), path)) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {

@@ -5,10 +5,10 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class EventsViewModel {
      * @param top the directory that the shared watch covers
      * @param history absent if the API has no history
      */
-    public EventsViewModel(Key top, Optional<PastKeys> history, Background background, InstantSource clock) {
+    public EventsViewModel(TreePath top, Optional<PastKeys> history, Background background, InstantSource clock) {
         this.history = history;
         this.clock = clock;
         reading = new Latest(background);

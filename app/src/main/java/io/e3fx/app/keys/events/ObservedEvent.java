@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -3,9 +3,9 @@ package io.e3fx.app.keys.events;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,7 +93,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     }
 
     /** Returns the watched path that covers the event. */
-    Optional<Key> watchedPath(Event event) {
+    Optional<TreePath> watchedPath(Event event) {
         return marked.pathsProperty().get().stream()
                 .filter(path -> EventRing.isInScope(Watch.subtree(path), event))
                 .findFirst();
@@ -126,6 +126,6 @@ final class WatchedKeysViewModel implements AutoCloseable {
     }
 
     private static EventRing newRing() {
-        return new EventRing(Watch.subtree(Key.ROOT));
+        return new EventRing(Watch.subtree(TreePath.ROOT));
     }
 }

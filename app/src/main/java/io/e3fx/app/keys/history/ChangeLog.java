@@ -6,10 +6,10 @@ import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class ChangeLog {
 
     private final PastKeys past;
     private final PastRevisions store;
-    private final Key top;
+    private final TreePath top;
     private final Latest reading;
     private final Runnable updated;
     private List<KeyChange> changes = new ArrayList<>();

@@ -12,9 +12,9 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +42,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private static final Duration FILTER_DELAY = Duration.ofMillis(150);
 
     private final Consumer<List<KeyEntry>> restore;
-    private final ObjLongConsumer<Key> travel;
-    private final Key top = page.cluster().keys().top();
+    private final ObjLongConsumer<TreePath> travel;
+    private final TreePath top = page.cluster().keys().top();
     private final TextField scope = ui.input("scope", "", Styles.SMALL);
     private final Button parent =
             ui.button("parent", Icon.CHEVRON_UP, () -> searchIn(typedPath().parent()));
@@ -57,7 +57,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private final Latest filtering = new Latest(page.context().background());
     private final Latest restoring = new Latest(page.context().background());
     private List<Deletion> all = List.of();
-    private Key path;
+    private TreePath path;
 
     /** Lists the deletions. If the directory is gone, selects them all, since it may have been deleted in steps. */
     private boolean selectsAll;
@@ -68,7 +68,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * @param path a key, or the directory that contained the keys
      * @param restore receives the keys to restore, with their values
      */
-    DeletedDialog(Page page, Key path, ObjLongConsumer<Key> travel, Consumer<List<KeyEntry>> restore) {
+    DeletedDialog(Page page, TreePath path, ObjLongConsumer<TreePath> travel, Consumer<List<KeyEntry>> restore) {
 
         super(page, "deleted");
         this.path = path;
@@ -114,11 +114,11 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return deletions;
     }
 
-    private Key typedPath() {
+    private TreePath typedPath() {
         return page.session().access().path(scope.getText());
     }
 
-    private void searchIn(Key wanted) {
+    private void searchIn(TreePath wanted) {
         if (!wanted.isAtOrBelow(path)) {
             resetMaxRevisions();
         }
@@ -140,7 +140,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     @Override
     Retries.Call<Deletions> search(PastKeys past, long revisions) {
-        Key searched = path;
+        TreePath searched = path;
         return () -> past.deleted(searched, revisions);
     }
 
@@ -220,13 +220,13 @@ final class DeletedDialog extends PastDialog<Deletions> {
     /** Selects the innermost path that contains the wanted keys, so that a restore there includes them all. */
     private void browse() {
         DeletedKey first = wanted().getFirst();
-        Key common = commonPath(first.key(), wanted().getLast().key());
+        TreePath common = commonPath(first.key(), wanted().getLast().key());
         close();
         travel.accept(common, first.lastRevision());
     }
 
-    static Key commonPath(Key first, Key second) {
-        Key common = first;
+    static TreePath commonPath(TreePath first, TreePath second) {
+        TreePath common = first;
         while (!second.isAtOrBelow(common)) {
             common = common.parent();
         }

@@ -6,8 +6,8 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -90,18 +90,18 @@ public final class HistoryCommands {
         }
     }
 
-    private void travelTo(Key path, long revision) {
+    private void travelTo(TreePath path, long revision) {
         travel.open(revision, () -> cluster.keys().reveal(path));
     }
 
     /** Shows the selected key's versions or, for a directory, its deleted keys. */
     private void showVersions() {
-        Optional<Key> selected = cluster.keys().selectedProperty().get();
+        Optional<TreePath> selected = cluster.keys().selectedProperty().get();
         if (selected.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
             showDeleted(cluster.selectedDirectory());
             return;
         }
-        Key key = selected.get();
+        TreePath key = selected.get();
         JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
         new HistoryDialog(page, key, this::travelTo, keys, () -> {
                     cluster.readLive();
@@ -112,13 +112,13 @@ public final class HistoryCommands {
     }
 
     /** Offers to restore this key, and the deleted keys below it. */
-    public void showDeleted(Key path) {
+    public void showDeleted(TreePath path) {
         new DeletedDialog(page, path, this::travelTo, this::restore).show();
     }
 
     private void restore(List<KeyEntry> keys) {
-        Key first = keys.getFirst().key();
-        Key path = keys.stream().map(KeyEntry::key).reduce(first, DeletedDialog::commonPath);
+        TreePath first = keys.getFirst().key();
+        TreePath path = keys.stream().map(KeyEntry::key).reduce(first, DeletedDialog::commonPath);
 
         cluster.readLive();
         operations.run(

@@ -8,12 +8,12 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     /** Longer values are truncated, because they would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
-    private final Key key;
+    private final TreePath key;
     private final KeyAccess access;
     private final Runnable onRestored;
     private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
@@ -46,7 +46,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
      * @param access writes the restored version
      * @param onRestored called after a successful restore
      */
-    HistoryDialog(Page page, Key key, ObjLongConsumer<Key> travel, KeyAccess access, Runnable onRestored) {
+    HistoryDialog(Page page, TreePath key, ObjLongConsumer<TreePath> travel, KeyAccess access, Runnable onRestored) {
         super(page, "history");
         this.key = key;
         this.access = access;

@@ -11,10 +11,10 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +109,8 @@ final class TimeTravelViewModel {
 
     /** Moves to the selected path's next change (direction 1), or to just before its previous change (-1). */
     void step(int direction) {
-        Key path = cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
+        TreePath path =
+                cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
         LongStream changes =
                 log.changes().stream().filter(change -> change.affects(path)).mapToLong(KeyChange::revision);
         OptionalLong found = direction > 0

@@ -11,7 +11,7 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
@@ -41,7 +41,7 @@ final class ExportDialog extends RequestDialog {
     private Optional<Path> replaced = Optional.empty();
 
     /** Starts reading the given keys and directories, which must not overlap. */
-    ExportDialog(PageHost host, ExportViewModel model, List<Key> paths, PageContext context) {
+    ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, PageContext context) {
         super(host.window(), Icon.SAVE, context.texts(), "export");
         this.host = host;
         this.model = model;
@@ -131,7 +131,7 @@ final class ExportDialog extends RequestDialog {
                 .setText(path.toString().replaceFirst("(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
     }
 
-    private static String name(List<Key> paths) {
+    private static String name(List<TreePath> paths) {
         String name = paths.getFirst().name().text();
         return paths.size() > 1 || name.isEmpty() ? "keys" : UserFiles.fileName(name);
     }

@@ -3,8 +3,8 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportSource;
@@ -101,10 +101,10 @@ public final class ExportViewModel implements AutoCloseable {
     }
 
     /** Reads the given keys and directories recursively. They must not overlap. */
-    public void read(List<Key> selection) {
+    public void read(List<TreePath> selection) {
         close();
         state.set(new State.Reading(0));
-        List<Key> sorted = selection.stream().sorted().toList();
+        List<TreePath> sorted = selection.stream().sorted().toList();
         ExportSource into =
                 new ExportSource(sorted, separator, keys.revisions().isPresent(), progress(State.Reading::new));
         source = Optional.of(into);

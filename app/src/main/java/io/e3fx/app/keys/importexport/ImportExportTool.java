@@ -15,7 +15,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Planner.Scope;
@@ -64,7 +64,7 @@ public final class ImportExportTool implements Tool {
      *
      * @param paths the keys and directories to restore; empty for the whole snapshot
      */
-    private void restore(ShownCluster snapshot, List<Key> paths) {
+    private void restore(ShownCluster snapshot, List<TreePath> paths) {
         ConnectionSettings here = page.session().access();
         if (here.has(Trait.TEXT_PATHS)) {
             page.host().warn(page.text("restoreKeys.v2"));
@@ -75,8 +75,8 @@ public final class ImportExportTool implements Tool {
         }
     }
 
-    private void showRestore(ShownCluster from, List<Key> paths) {
-        List<Key> wanted = paths.isEmpty() ? List.of(from.keys().top()) : paths;
+    private void showRestore(ShownCluster from, List<TreePath> paths) {
+        List<TreePath> wanted = paths.isEmpty() ? List.of(from.keys().top()) : paths;
         show(
                 new RestoreSide(from.session(), from.source(), wanted, restoreMessage(from)),
                 Scope.SOURCE_ONLY,
@@ -97,7 +97,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private void export() {
-        List<Key> selected = operations.selected();
+        List<TreePath> selected = operations.selected();
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(

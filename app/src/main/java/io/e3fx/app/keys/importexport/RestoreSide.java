@@ -5,8 +5,8 @@ import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Planner;
@@ -24,7 +24,7 @@ import javafx.scene.Node;
  * @param paths non-overlapping keys and directories; never empty
  * @param message describes the source and destination to the user
  */
-record RestoreSide(KeyspaceSession session, KeySource source, List<Key> paths, String message)
+record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> paths, String message)
         implements ComparisonSide {
 
     @Override
@@ -53,7 +53,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<Key> paths, S
         List<Subtree> sources = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;
-        for (Key path : paths) {
+        for (TreePath path : paths) {
             Subtree read = source.keys().subtree(path, bounds, _ -> {});
             nodes += read.size(path);
             bytes += read.valueBytes();

@@ -6,14 +6,14 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
@@ -156,7 +156,7 @@ final class DeleteDialog extends RequestDialog {
             }
             case DeleteCount.AtLeast(int seen) ->
                 texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
-            case DeleteCount.PartlyUnreadable(Key directory, KeyRange first) ->
+            case DeleteCount.PartlyUnreadable(TreePath directory, KeyRange first) ->
                 texts.get("delete.unreadable", directory, first);
         };
     }

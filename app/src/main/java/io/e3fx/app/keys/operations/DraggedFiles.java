@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ final class DraggedFiles implements AutoCloseable {
 
     /** The files of one drag. Thread-safe. */
     private static final class Drag {
-        private final Set<Key> keys;
+        private final Set<TreePath> keys;
         private final OutgoingFiles files;
         private boolean isDeleted;
 
-        Drag(Set<Key> keys, OutgoingFiles files) {
+        Drag(Set<TreePath> keys, OutgoingFiles files) {
             this.keys = keys;
             this.files = files;
         }
@@ -79,12 +79,12 @@ final class DraggedFiles implements AutoCloseable {
     }
 
     /** Begins to read these keys for a new drag. */
-    void prepare(List<Key> wanted) {
+    void prepare(List<TreePath> wanted) {
         reading.unsubscribe();
         release(false);
         isReading = true;
         Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
-        List<Key> paths = List.copyOf(wanted);
+        List<TreePath> paths = List.copyOf(wanted);
         reading = background.runInterruptibly(() -> OutgoingFiles.read(keys, paths, folder), files -> {
             current = files.map(read -> new Drag(Set.copyOf(paths), read));
             isReading = false;
@@ -96,7 +96,7 @@ final class DraggedFiles implements AutoCloseable {
     }
 
     /** Returns the paths that {@link #write} will use for these keys; empty until the keys have been read. */
-    List<Path> paths(List<Key> wanted) {
+    List<Path> paths(List<TreePath> wanted) {
         return current.filter(drag -> drag.keys.equals(Set.copyOf(wanted)))
                 .map(drag -> drag.files.roots())
                 .orElse(List.of());

@@ -10,13 +10,13 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.app.v2.V2Writes;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.LocalFiles;
 import java.io.File;
@@ -54,12 +54,12 @@ public final class NewNodeDialog extends RequestDialog {
      * @param directory the default parent directory
      * @param connection determines the path syntax
      */
-    public record Place(Key directory, ConnectionSettings connection) {
+    public record Place(TreePath directory, ConnectionSettings connection) {
         /** Returns the initial text of the path field. */
         String text() {
             char separator = connection.separator();
             if (directory.isRoot()) {
-                return separator == Key.SLASH ? directory.toString() : "";
+                return separator == TreePath.SLASH ? directory.toString() : "";
             }
             return directory.toString() + separator;
         }
@@ -70,7 +70,7 @@ public final class NewNodeDialog extends RequestDialog {
     private final ConnectionSettings connection;
     private final KeyAccess access;
     private final PageContext context;
-    private final Consumer<Key> onCreated;
+    private final Consumer<TreePath> onCreated;
     private final TextField path = new TextField();
     private final TextArea value = new FormArea();
     private final TextField ttl = new TextField();
@@ -81,7 +81,7 @@ public final class NewNodeDialog extends RequestDialog {
      * @param onCreated receives the path of the created node
      */
     public NewNodeDialog(
-            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> onCreated) {
+            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<TreePath> onCreated) {
         super(owner, kind.icon, context.texts(), "new." + kind.text);
         this.owner = owner;
         this.kind = kind;
@@ -100,7 +100,7 @@ public final class NewNodeDialog extends RequestDialog {
         value.setPrefRowCount(6);
 
         append(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
-        boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
+        boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == TreePath.SLASH;
         if (isInOrder || mayLackSlash) {
             append(message(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark")));
         }
@@ -119,7 +119,7 @@ public final class NewNodeDialog extends RequestDialog {
     @Override
     protected void send() {
         String typed = path.getText().strip();
-        Key key = connection.path(typed);
+        TreePath key = connection.path(typed);
         boolean isNameMissing = typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
         if (isNameMissing && kind != Kind.IN_ORDER) {
             showError(text("new.path.missing"));
@@ -137,7 +137,7 @@ public final class NewNodeDialog extends RequestDialog {
         context.background().run(() -> access.write(write), this::showResult);
     }
 
-    private Write write(Key key, Bytes newValue, Ttl time) {
+    private Write write(TreePath key, Bytes newValue, Ttl time) {
         return switch (kind) {
             case KEY -> Write.create(key, newValue, time);
             case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);

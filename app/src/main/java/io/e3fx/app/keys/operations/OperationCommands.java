@@ -18,10 +18,10 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -95,7 +95,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void transfer(List<Key> keys, Key directory, TreeDrops.Kind how) {
+    public void transfer(List<TreePath> keys, TreePath directory, TreeDrops.Kind how) {
         Transfer.Kind kind = how == TreeDrops.Kind.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY;
         Transfer transfer =
                 Transfer.into(kind, withoutRoot(keys), directory, connection().separator());
@@ -112,7 +112,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Asks whether to delete the selected keys. */
     public void deleteSelected() {
-        List<Key> paths = selected();
+        List<TreePath> paths = selected();
 
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
@@ -167,7 +167,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
                     @Override
                     public void deleteAll(Plan plan) {
-                        Key first = nodes.getFirst().key();
+                        TreePath first = nodes.getFirst().key();
                         run(
                                 new TaskLabel(
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
@@ -178,10 +178,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .show();
     }
 
-    private Reads read(List<Key> paths) throws InterruptedException {
+    private Reads read(List<TreePath> paths) throws InterruptedException {
         List<KeyNode> nodes = new ArrayList<>();
         List<EtcdException> failures = new ArrayList<>();
-        for (Key path : paths) {
+        for (TreePath path : paths) {
             try {
                 (path.isOwn() ? access.get(path.plain()) : access.findInTree(path)).ifPresent(nodes::add);
             } catch (EtcdException failure) {
@@ -192,8 +192,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void prepareFiles(List<Key> keys) {
-        List<Key> wanted = withoutRoot(keys);
+    public void prepareFiles(List<TreePath> keys) {
+        List<TreePath> wanted = withoutRoot(keys);
         if (!wanted.isEmpty() && !cluster.source().isPast()) {
             draggedFiles.prepare(wanted);
         }
@@ -205,7 +205,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public List<Path> preparedFiles(List<Key> keys) {
+    public List<Path> preparedFiles(List<TreePath> keys) {
         return draggedFiles.paths(withoutRoot(keys));
     }
 
@@ -226,7 +226,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void files(List<Path> files, Key directory) {
+    public void files(List<Path> files, TreePath directory) {
         if (files.size() > LIMITS.maxFiles()) {
             host.warn(page.text("files.tooMany", LIMITS.maxFiles()));
             return;
@@ -315,14 +315,14 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
                         Activity.COPY,
                         List.of(path),
-                        Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
+                        TreePath.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
                         false)));
     }
 
     private void askDestination(Activity activity) {
-        List<Key> sources = selected();
+        List<TreePath> sources = selected();
         if (!sources.isEmpty()) {
-            Key place = sources.size() == 1
+            TreePath place = sources.size() == 1
                     ? sources.getFirst()
                     : sources.getFirst().plain().parent();
             showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
@@ -330,7 +330,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks for a new TTL for the given paths. */
-    public void askTtl(List<Key> paths) {
+    public void askTtl(List<TreePath> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
             var _ = context.background()
                     .request(
@@ -340,7 +340,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    private void askTtl(List<Key> paths, boolean hasTtl) {
+    private void askTtl(List<TreePath> paths, boolean hasTtl) {
         TtlDialog.show(
                 host.window(),
                 paths,
@@ -351,11 +351,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Sets, extends or removes the TTL of the given paths. */
-    public void changeTtl(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
+    public void changeTtl(List<TreePath> paths, TtlRun.Change change, TtlRun.Notice notice) {
         if (paths.isEmpty() || !page.safeguard().mayWrite()) {
             return;
         }
-        Key first = paths.getFirst();
+        TreePath first = paths.getFirst();
         TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
         Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
         page.safeguard()
@@ -364,7 +364,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void write() {
-        Key path = cluster.keys().selectedProperty().get().orElse(Key.ROOT);
+        TreePath path = cluster.keys().selectedProperty().get().orElse(TreePath.ROOT);
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
                 .get()
@@ -374,13 +374,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks where to copy keys from another cluster, or from this cluster's other API. */
-    public void copyFrom(ShownCluster other, List<Key> keys) {
-        List<Key> sources = withoutRoot(keys);
+    public void copyFrom(ShownCluster other, List<TreePath> keys) {
+        List<TreePath> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
             host.warn(text("transfer.import.none"));
             return;
         }
-        Key first = sources.getFirst().plain();
+        TreePath first = sources.getFirst().plain();
         KeyAccess source = other.access();
 
         showTransferDialog(
@@ -405,16 +405,16 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */
-    public List<Key> selectedOrAll() {
-        List<Key> selected = selected();
+    public List<TreePath> selectedOrAll() {
+        List<TreePath> selected = selected();
         if (!selected.isEmpty()) {
             return selected;
         }
-        List<Key> all = new ArrayList<>();
+        List<TreePath> all = new ArrayList<>();
         cluster.keys()
                 .treeProperty()
                 .get()
-                .directory(Key.ROOT)
+                .directory(TreePath.ROOT)
                 .ifPresent(root -> root.children().forEach(entry -> all.add(entry.key())));
         return all;
     }
@@ -440,7 +440,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void start(TransferDialog.Request request, Plan plan) {
-        Key target = PlanRows.of(plan).getFirst().target();
+        TreePath target = PlanRows.of(plan).getFirst().target();
         TaskLabel label = new TaskLabel(
                 request.activity(),
                 request.sources().getFirst()
@@ -455,11 +455,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Returns the outermost selected keys and directories, excluding the root. */
-    public List<Key> selected() {
+    public List<TreePath> selected() {
         return withoutRoot(cluster.keys().selectedKeys());
     }
 
-    private static List<Key> withoutRoot(List<Key> keys) {
+    private static List<TreePath> withoutRoot(List<TreePath> keys) {
         return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
     }
 

@@ -2,13 +2,13 @@ package io.e3fx.app.keys.operations;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.Folders;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
@@ -45,11 +45,11 @@ public final class OutgoingFiles {
      * @param folder where the files will be written
      * @return empty if any key could not be read or has lost non-UTF-8 bytes, or if the data is too large
      */
-    static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder) throws InterruptedException {
+    static Optional<OutgoingFiles> read(KeyAccess keys, List<TreePath> paths, Path folder) throws InterruptedException {
         OutgoingFiles outgoing = new OutgoingFiles(folder);
         int nodes = 0;
         long bytes = 0;
-        for (Key path : paths) {
+        for (TreePath path : paths) {
             Optional<Subtree> subtree = read(keys, path);
             if (subtree.isEmpty()) {
                 return Optional.empty();
@@ -64,7 +64,7 @@ public final class OutgoingFiles {
         return Optional.of(outgoing);
     }
 
-    private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
+    private static Optional<Subtree> read(KeyAccess keys, TreePath path) throws InterruptedException {
         try {
             return Optional.of(keys.subtree(path, BOUNDS, _ -> {}))
                     .filter(subtree -> subtree.keys().stream()
@@ -76,7 +76,7 @@ public final class OutgoingFiles {
     }
 
     private void add(List<KeyNode> tree) {
-        Map<Key, Path> parents = new HashMap<>();
+        Map<TreePath, Path> parents = new HashMap<>();
         for (KeyNode node : tree) {
             Path parent = parents.getOrDefault(node.key().parent(), folder);
             Path place = free(parent, UserFiles.fileName(node.key().name().text()));

@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.Plan;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ public final class PlanRows {
 
     /** Returns the rows of a transfer's preview. Each directory comes before its contents. */
     public static List<PlanItem<?>> of(Plan plan) {
-        Map<Key, PlanItem<?>> planned = new HashMap<>();
+        Map<TreePath, PlanItem<?>> planned = new HashMap<>();
         plan.targets().items().forEach(item -> planned.put(item.source().key(), item));
         return plan.sources().stream()
                 .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()

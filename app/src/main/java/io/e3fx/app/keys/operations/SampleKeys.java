@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 
@@ -69,7 +69,7 @@ public final class SampleKeys {
     public static int write(KeyAccess keys) {
         int created = 0;
         for (Sample sample : SAMPLES) {
-            created += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
+            created += keys.create(TreePath.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
                             instanceof WriteOutcome.Applied
                     ? 1
                     : 0;

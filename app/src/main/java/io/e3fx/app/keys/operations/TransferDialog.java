@@ -7,8 +7,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
@@ -46,15 +46,15 @@ final class TransferDialog extends RequestDialog {
     record Request(
             Activity activity,
             Transfer.Kind kind,
-            List<Key> sources,
-            Key place,
+            List<TreePath> sources,
+            TreePath place,
             boolean isComplete,
             Optional<String> targetCluster) {
         Request {
             sources = List.copyOf(sources);
         }
 
-        Request(Activity activity, List<Key> sources, Key place, boolean isComplete) {
+        Request(Activity activity, List<TreePath> sources, TreePath place, boolean isComplete) {
             this(
                     activity,
                     switch (activity) {
@@ -74,7 +74,7 @@ final class TransferDialog extends RequestDialog {
         }
 
         Transfer transfer(String typed, ConnectionSettings there) {
-            Key place = there.path(typed);
+            TreePath place = there.path(typed);
             return isOne()
                     ? Transfer.to(kind, sources.getFirst(), place)
                     : Transfer.into(kind, sources, place, there.separator());
@@ -88,7 +88,7 @@ final class TransferDialog extends RequestDialog {
 
     private final Request request;
     private final ConnectionSettings there;
-    private final Predicate<Key> isDirectory;
+    private final Predicate<TreePath> isDirectory;
     private final PlanSource computePlan;
     private final Consumer<Plan> start;
     private final PageContext context;
@@ -108,7 +108,7 @@ final class TransferDialog extends RequestDialog {
             Window owner,
             Request request,
             ConnectionSettings there,
-            Predicate<Key> isDirectory,
+            Predicate<TreePath> isDirectory,
             PlanSource computePlan,
             PageContext context,
             Consumer<Plan> start) {

@@ -5,7 +5,7 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.TtlText;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRun.Change;
 import io.e3fx.keyspace.plan.TtlRun.Notice;
@@ -27,7 +27,7 @@ final class TtlDialog {
     /** Shows the dialog for at least one path. {@code hasTtl} is whether any of them expires. */
     static void show(
             Window owner,
-            List<Key> paths,
+            List<TreePath> paths,
             boolean hasTtl,
             boolean hasSilentRefresh,
             Texts texts,

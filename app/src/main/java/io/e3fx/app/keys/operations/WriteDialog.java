@@ -12,14 +12,14 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,7 +65,7 @@ final class WriteDialog extends RequestDialog {
      *
      * @param previewDelete handles a recursive v3 delete, which is guarded by the revision of its preview
      */
-    WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
+    WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
         super(page.host().window(), Icon.TERMINAL, page.context().texts(), "write");
         this.page = page;
         this.access = access;
@@ -129,7 +129,7 @@ final class WriteDialog extends RequestDialog {
         }
     }
 
-    private void preview(Key deleted) {
+    private void preview(TreePath deleted) {
         var _ = page.context()
                 .background()
                 .request(

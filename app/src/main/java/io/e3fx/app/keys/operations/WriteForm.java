@@ -3,10 +3,10 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.app.v2.V2Writes;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,7 +22,7 @@ import java.util.Set;
  */
 public record WriteForm(
         Method method,
-        Key key,
+        TreePath key,
         String value,
         String ttl,
         String prevIndex,

@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param lease the ID of the v3 lease, or 0 for none
  */
 public record Hit(
-        Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
+        TreePath key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
     /** The sort orders of the result list. Hits arrive in {@code KEY} order. */
     enum Order {
@@ -43,7 +43,7 @@ public record Hit(
      * Returns an ID that distinguishes a key from a directory of the same name. A key keeps its ID when such a
      * directory appears.
      */
-    Key id() {
+    TreePath id() {
         return isDirectory ? key : key.own();
     }
 

@@ -2,13 +2,13 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class NameCache {
     private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
 
     private final KeyAccess keys;
-    private final Key directory;
+    private final TreePath directory;
     private final char separator;
     private final int maxBytes;
     /** The cached names, packed into arrays because an object per name would triple the memory use. */
@@ -44,14 +44,14 @@ final class NameCache {
     /** Identifies the latest scan. Only that scan may add pages, since a cancelled scan may still be running. */
     private int generation;
 
-    NameCache(KeyAccess keys, Key directory, char separator, int maxBytes) {
+    NameCache(KeyAccess keys, TreePath directory, char separator, int maxBytes) {
         this.keys = keys;
         this.directory = directory;
         this.separator = separator;
         this.maxBytes = maxBytes;
     }
 
-    Key directory() {
+    TreePath directory() {
         return directory;
     }
 
@@ -154,7 +154,7 @@ final class NameCache {
                 long revision = page.get(array).getLong();
                 Bytes name = Bytes.of(array);
                 if (page.get() == 1) {
-                    sink.directory(new DirectoryNode(Key.of(name, separator), revision));
+                    sink.directory(new DirectoryNode(TreePath.of(name, separator), revision));
                 } else if (!changed.containsKey(name)) {
                     report(name, revision);
                 }
@@ -164,7 +164,7 @@ final class NameCache {
 
         private void report(Bytes name, long revision) throws EtcdException {
             sink.entry(new KeyEntry(
-                    Key.of(name, separator), Optional.empty(), Optional.empty(), Optional.empty(), revision, 0));
+                    TreePath.of(name, separator), Optional.empty(), Optional.empty(), Optional.empty(), revision, 0));
         }
 
         @Override

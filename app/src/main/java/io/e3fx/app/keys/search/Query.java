@@ -4,9 +4,9 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,14 +46,14 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     static final class TooSlowException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private final transient Key key;
+        private final transient TreePath key;
 
-        TooSlowException(Key key) {
+        TooSlowException(TreePath key) {
             super(key.toString(), null, false, false);
             this.key = key;
         }
 
-        Key key() {
+        TreePath key() {
             return key;
         }
     }

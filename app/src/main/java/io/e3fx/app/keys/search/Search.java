@@ -4,15 +4,15 @@ import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,29 +57,29 @@ final class Search implements TreeSink {
         record Full() implements End {}
 
         /** Matching timed out on this key. */
-        record TooSlow(Key key) implements End {}
+        record TooSlow(TreePath key) implements End {}
     }
 
     private final Query query;
-    private final Key directory;
+    private final TreePath directory;
     private final Optional<Bytes> prefix;
     private final Runnable progressed;
-    private final NavigableMap<Key, Hit> found = new ConcurrentSkipListMap<>();
-    private final Set<Key> directories = ConcurrentHashMap.newKeySet();
+    private final NavigableMap<TreePath, Hit> found = new ConcurrentSkipListMap<>();
+    private final Set<TreePath> directories = ConcurrentHashMap.newKeySet();
     private final AtomicLong scanned = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
     private Bytes last = Bytes.EMPTY;
     /** Whether the hits include every possible completion of the prefix's last path segment. */
     private volatile boolean hasAllSegments;
     /** The directory of the previous key; absent if the store reports its directories itself. */
-    private volatile Optional<Key> openDirectory = Optional.empty();
+    private volatile Optional<TreePath> openDirectory = Optional.empty();
 
     /**
      * Creates a search below a directory.
      *
      * @param prefix if present, the search ignores the query and finds the keys with this prefix
      */
-    Search(Query query, Key directory, Optional<Bytes> prefix, Runnable progressed) {
+    Search(Query query, TreePath directory, Optional<Bytes> prefix, Runnable progressed) {
         this.query = query;
         this.directory = directory;
         this.prefix = prefix;
@@ -135,7 +135,7 @@ final class Search implements TreeSink {
     /** Finds the keys with the prefix, stopping at the page that reaches the limit. Blocks; interruptible. */
     End complete(KeyAccess keys, KeyTree known, long limit) throws EtcdException, InterruptedException {
         Bytes start = prefix.orElseThrow();
-        Key parent = Key.of(start, query.separator()).parent();
+        TreePath parent = TreePath.of(start, query.separator()).parent();
         if (keys.revisions().isEmpty()) {
             return read(keys, () -> {
                 if (known.directory(parent).isEmpty()) {
@@ -163,12 +163,12 @@ final class Search implements TreeSink {
     }
 
     /** Returns the directory, at the level of the typed segment, that contains the last key read. */
-    private Optional<Key> lastSubdirectory() {
+    private Optional<TreePath> lastSubdirectory() {
         int end = last.indexOf(query.separator(), prefix.orElseThrow().size());
-        return end <= 0 ? Optional.empty() : Optional.of(Key.of(last.slice(0, end), query.separator()));
+        return end <= 0 ? Optional.empty() : Optional.of(TreePath.of(last.slice(0, end), query.separator()));
     }
 
-    private void matchLoaded(KeyTree known, Key parent, Predicate<TreeEntry> isWanted) {
+    private void matchLoaded(KeyTree known, TreePath parent, Predicate<TreeEntry> isWanted) {
         known.directory(parent)
                 .ifPresent(loaded -> loaded.children().forEach(child -> {
                     if (isWanted.test(child) && child.key().bytes().startsWith(prefix.orElseThrow())) {
@@ -195,8 +195,8 @@ final class Search implements TreeSink {
     public void entry(KeyEntry entry) {
         if (openDirectory.isPresent()) {
             // Match the key's parent prefixes too, because the tree shows them as directories.
-            Key parent = entry.key().parent();
-            for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
+            TreePath parent = entry.key().parent();
+            for (TreePath above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
                 match(new DirectoryNode(above));
             }
             openDirectory = Optional.of(parent);
@@ -247,7 +247,7 @@ final class Search implements TreeSink {
     }
 
     /** Records a directory. A v3 key of the same name is then listed inside it, as in the tree. Thread-safe. */
-    synchronized void noteDirectory(Key path) {
+    synchronized void noteDirectory(TreePath path) {
         if (openDirectory.isEmpty()) {
             return;
         }
@@ -261,7 +261,7 @@ final class Search implements TreeSink {
         }
     }
 
-    private boolean isDirectory(Key path) {
+    private boolean isDirectory(TreePath path) {
         Hit hit = found.get(path);
         return openDirectory.isPresent()
                 && (directories.contains(path) || found.containsKey(path.own()) || (hit != null && hit.isDirectory()));
@@ -274,7 +274,7 @@ final class Search implements TreeSink {
      * @return false if the hits may no longer be what a new search would find
      */
     boolean apply(Event event, boolean addsHits) {
-        Key key = event.node().key();
+        TreePath key = event.node().key();
         if (event.isDelete() && event.node() instanceof DirectoryNode) {
             found.tailMap(key).keySet().stream()
                     .takeWhile(hit -> hit.bytes().startsWith(key.bytes()))
@@ -286,7 +286,7 @@ final class Search implements TreeSink {
         if (!event.isDelete() || key.isOwn()) {
             key.ancestors().forEach(this::noteDirectory);
         }
-        Key listed = event.node() instanceof KeyEntry && isDirectory(key) ? key.own() : key;
+        TreePath listed = event.node() instanceof KeyEntry && isDirectory(key) ? key.own() : key;
         if (event.isDelete()) {
             found.remove(listed);
             // A v3 directory disappears with its last key, possibly without an event, so its hit may now be stale.
@@ -308,8 +308,8 @@ final class Search implements TreeSink {
                 && event.prevNode().isPresent();
     }
 
-    private boolean hasHitsBelow(Key parent) {
-        Key next = found.ceilingKey(Key.of(parent.prefix(), parent.separator()));
+    private boolean hasHitsBelow(TreePath parent) {
+        TreePath next = found.ceilingKey(TreePath.of(parent.prefix(), parent.separator()));
         return next != null && next.isAtOrBelow(parent);
     }
 
@@ -321,7 +321,7 @@ final class Search implements TreeSink {
 
         /** Reads all remaining completions. Returns false if a limit stopped the read early. */
         boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
-            List<Key> paths = List.of(Key.of(prefix.orElseThrow(), query.separator()));
+            List<TreePath> paths = List.of(TreePath.of(prefix.orElseThrow(), query.separator()));
             for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {
                 after = lastSubdirectory()
                         .map(skipped -> skipped.prefix().concat(HIGHEST_BYTE))

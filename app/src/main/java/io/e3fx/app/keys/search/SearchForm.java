@@ -7,7 +7,7 @@ import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TimedPattern;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
@@ -33,13 +33,13 @@ import javafx.scene.layout.VBox;
 /** The Find field, its menu of options, and a removable chip for each option that is set. */
 final class SearchForm extends VBox {
     private final Texts texts;
-    private final Key top;
+    private final TreePath top;
     private final Consumer<Trigger> changed;
     private final CustomTextField words = new CustomTextField();
     private final MenuButton options = new MenuButton("", new IconView(Icon.FILTER));
     private final FlowPane chips = new FlowPane();
     private final List<Runnable> resets = new ArrayList<>();
-    private final ObjectProperty<Key> directory;
+    private final ObjectProperty<TreePath> directory;
     private final Property<Boolean> matchesCase;
     private final Property<Boolean> isExpression;
     private final Property<Query.Place> place;
@@ -49,7 +49,7 @@ final class SearchForm extends VBox {
     private final Property<Hit.Order> order;
     private boolean isResetting;
 
-    SearchForm(Texts texts, Key top, Consumer<Trigger> changed) {
+    SearchForm(Texts texts, TreePath top, Consumer<Trigger> changed) {
         this.texts = texts;
         this.top = top;
         this.changed = changed;
@@ -100,7 +100,7 @@ final class SearchForm extends VBox {
     }
 
     /** Restricts the search to this directory and focuses the field. */
-    void prompt(Key below) {
+    void prompt(TreePath below) {
         directory.set(below);
         words.requestFocus();
         words.selectAll();

@@ -2,7 +2,7 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param words the query text; empty to match any key
  */
 record SearchInput(
-        Key directory,
+        TreePath directory,
         String words,
         TimedPattern.Case caseRule,
         TimedPattern.Kind kind,

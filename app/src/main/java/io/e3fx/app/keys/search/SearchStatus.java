@@ -6,7 +6,7 @@ import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
@@ -101,7 +101,7 @@ final class SearchStatus extends VBox {
                 page.text(now.isByPrefix() ? "search.prefixed" : "search.counted", count, now.scannedKeys());
             case State.Ended(End.FirstPage _) -> page.text("search.firstPage", now.scannedKeys());
             case State.Ended(End.Full _) -> page.text("search.full", count);
-            case State.Ended(End.TooSlow(Key key)) -> page.text("search.tooSlow", key.toString()) + partial;
+            case State.Ended(End.TooSlow(TreePath key)) -> page.text("search.tooSlow", key.toString()) + partial;
         };
     }
 }

@@ -13,8 +13,8 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +156,7 @@ public final class SearchTool {
         }
     }
 
-    private void mark(Key path) {
+    private void mark(TreePath path) {
         boolean isDone = bookmarks.toggle(path);
         boolean isMarked = bookmarks.pathsProperty().get().contains(path);
         if (model.state() instanceof State.Bookmarks) {
@@ -262,7 +262,7 @@ public final class SearchTool {
         }
     }
 
-    private void reveal(Key key) {
+    private void reveal(TreePath key) {
         keys.reveal(key);
         leave();
     }

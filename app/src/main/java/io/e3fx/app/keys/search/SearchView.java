@@ -11,7 +11,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.text.Durations;
@@ -140,9 +140,9 @@ final class SearchView extends BorderPane {
         if (hits.equals(list.getItems())) {
             return;
         }
-        Set<Key> before = selectedRows();
-        Set<Key> ids = selection.getSelectedItems().stream().map(Hit::id).collect(Collectors.toSet());
-        Optional<Key> shown = keys.selectedProperty().get();
+        Set<TreePath> before = selectedRows();
+        Set<TreePath> ids = selection.getSelectedItems().stream().map(Hit::id).collect(Collectors.toSet());
+        Optional<TreePath> shown = keys.selectedProperty().get();
         selection.clearSelection();
         list.getItems().setAll(hits);
         int[] kept = IntStream.range(0, hits.size())
@@ -174,7 +174,7 @@ final class SearchView extends BorderPane {
         }
     }
 
-    private Set<Key> selectedRows() {
+    private Set<TreePath> selectedRows() {
         return selection.getSelectedItems().stream().map(Hit::key).collect(Collectors.toSet());
     }
 

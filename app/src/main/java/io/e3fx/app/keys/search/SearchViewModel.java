@@ -11,9 +11,9 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -166,7 +166,7 @@ final class SearchViewModel implements AutoCloseable {
                 failure -> show(new State.Failed(failure)));
     }
 
-    private NameCache cache(Key directory) {
+    private NameCache cache(TreePath directory) {
         NameCache cache = names.filter(old -> old.directory().equals(directory))
                 .orElseGet(() -> new NameCache(source.get().keys(), directory, separator, NameCache.MAX_BYTES));
         names = Optional.of(cache).filter(_ -> isWatching || source.get().isPast());
@@ -184,7 +184,7 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     /** Reports a directory that the search may not have seen. */
-    void noteDirectory(Key path) {
+    void noteDirectory(TreePath path) {
         search.ifPresent(current -> current.noteDirectory(path));
         update();
     }

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.tabs;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import javafx.css.PseudoClass;
@@ -26,7 +26,7 @@ final class KeyTabHandle extends HBox {
     private static final PseudoClass PREVIEW = PseudoClass.getPseudoClass("preview");
     private static final double MAX_TITLE_WIDTH = 180;
 
-    private final Key path;
+    private final TreePath path;
     private final KeyTabsViewModel model;
     private final KeyTabsView.Host host;
     private final Texts texts;
@@ -35,7 +35,7 @@ final class KeyTabHandle extends HBox {
     private final Label dot = Nodes.label("\u25CF", "draft-dot");
     private boolean isSelected;
 
-    KeyTabHandle(Key path, KeyTabsViewModel model, KeyTabsView.Host host, Texts texts) {
+    KeyTabHandle(TreePath path, KeyTabsViewModel model, KeyTabsView.Host host, Texts texts) {
         this.path = path;
         this.model = model;
         this.host = host;

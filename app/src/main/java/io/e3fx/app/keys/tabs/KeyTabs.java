@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tabs;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param tabs from left to right
  * @param shown the path of the active tab; absent if no tab is open
  */
-public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
+public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
 
     /** More tabs would be unmanageable. Beyond this limit, the least recently shown tab is closed. */
     public static final int MAX_TABS = 30;
@@ -31,7 +31,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
      * @param isPinned whether the tab stays open when another key is shown
      * @param lastShown the sequence number of its last activation
      */
-    public record Tab(Key path, boolean isPinned, long lastShown) {
+    public record Tab(TreePath path, boolean isPinned, long lastShown) {
         private Tab pinned() {
             return new Tab(path, true, lastShown);
         }
@@ -45,7 +45,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return new KeyTabs(List.of(), Optional.empty());
     }
 
-    public Optional<Tab> tab(Key path) {
+    public Optional<Tab> tab(TreePath path) {
         return tabs.stream().filter(tab -> tab.path().equals(path)).findFirst();
     }
 
@@ -54,7 +54,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
      *
      * @param isProtected the paths whose tabs are closed last when there are too many
      */
-    KeyTabs show(Key path, Predicate<Key> isProtected) {
+    KeyTabs show(TreePath path, Predicate<TreePath> isProtected) {
         List<Tab> next = new ArrayList<>(tabs);
         long number = lastShowing() + 1;
         int own = index(tab -> tab.path().equals(path));
@@ -71,7 +71,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /** Pins the path's tab, if it has one. */
-    KeyTabs pin(Key path) {
+    KeyTabs pin(TreePath path) {
         return new KeyTabs(
                 tabs.stream()
                         .map(tab -> tab.path().equals(path) ? tab.pinned() : tab)
@@ -80,9 +80,9 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /** Closes the matching tabs. If the active tab is closed, the most recently shown remaining tab becomes active. */
-    KeyTabs close(Predicate<Key> isClosed) {
+    KeyTabs close(Predicate<TreePath> isClosed) {
         List<Tab> left = tabs.stream().filter(tab -> !isClosed.test(tab.path())).toList();
-        Optional<Key> next = shown.filter(path -> !isClosed.test(path))
+        Optional<TreePath> next = shown.filter(path -> !isClosed.test(path))
                 .or(() -> left.stream()
                         .max(Comparator.comparingLong(Tab::lastShown))
                         .map(Tab::path));
@@ -92,7 +92,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     /** Returns the pinned tabs to persist: the most recently shown ones, if there are too many. */
     public OpenTabs pinnedTabs() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
-        Set<Key> latest = pinned.stream()
+        Set<TreePath> latest = pinned.stream()
                 .sorted(Comparator.comparingLong(Tab::lastShown).reversed())
                 .limit(OpenTabs.MAX_TABS)
                 .map(Tab::path)
@@ -112,7 +112,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /** Returns the path {@code distance} tabs to the right of the active one, wrapping around. */
-    Optional<Key> neighbour(int distance) {
+    Optional<TreePath> neighbour(int distance) {
         int now = shown.map(path -> index(tab -> tab.path().equals(path))).orElse(-1);
         return now < 0
                 ? Optional.empty()
@@ -123,10 +123,10 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     /**
      * Returns each tab's title: the shortest run of trailing path segments that distinguishes it from the other tabs.
      */
-    public Map<Key, String> titles() {
-        Map<Key, String> titles = new HashMap<>();
+    public Map<TreePath, String> titles() {
+        Map<TreePath, String> titles = new HashMap<>();
         for (Tab tab : tabs) {
-            Key path = tab.path();
+            TreePath path = tab.path();
             int parts = 1;
             while (parts <= path.ancestors().size() && isAmbiguous(path, parts)) {
                 parts++;
@@ -136,7 +136,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return titles;
     }
 
-    private boolean isAmbiguous(Key path, int parts) {
+    private boolean isAmbiguous(TreePath path, int parts) {
         String title = end(path, parts);
         return tabs.stream()
                 .map(Tab::path)
@@ -144,14 +144,14 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /** Returns the last segments of a path. A leading slash counts as a segment. */
-    private static String end(Key path, int parts) {
+    private static String end(TreePath path, int parts) {
         if (path.parent().isRoot()) {
             return parts == 1 && !path.isRoot() ? path.label().replaceFirst("^/", "") : path.label();
         }
         return parts == 1 ? path.label() : end(path.parent(), parts - 1) + path.separator() + path.label();
     }
 
-    private KeyTabs bounded(Predicate<Key> isProtected) {
+    private KeyTabs bounded(Predicate<TreePath> isProtected) {
         if (tabs.size() <= MAX_TABS) {
             return this;
         }

@@ -6,7 +6,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
@@ -34,12 +34,12 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     /** Actions that the strip delegates to the enclosing window. */
     public interface Host {
         /** Whether this is a directory, as far as is known. */
-        boolean isDirectory(Key path);
+        boolean isDirectory(TreePath path);
 
         /** Closes the matching tabs, and notifies the user that their drafts are retained. */
-        void close(Predicate<Key> isClosed);
+        void close(Predicate<TreePath> isClosed);
 
-        void copyPath(Key path);
+        void copyPath(TreePath path);
 
         /** Focuses the content of the active tab. */
         void focusContent();
@@ -48,11 +48,11 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final KeyTabsViewModel model;
     private final Host host;
     private final Texts texts;
-    private final ObservableValue<Set<Key>> drafts;
+    private final ObservableValue<Set<TreePath>> drafts;
     private final HBox strip = new HBox();
     private final ScrollPane scroll = Nodes.grow(new ScrollPane(strip));
     private final MenuButton all = Nodes.rigid(new MenuButton());
-    private final Map<Key, KeyTabHandle> handles = new HashMap<>();
+    private final Map<TreePath, KeyTabHandle> handles = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -66,7 +66,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
      *
      * @param drafts the keys that have drafts
      */
-    public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<Key>> drafts, Host host, Texts texts) {
+    public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<TreePath>> drafts, Host host, Texts texts) {
         this.model = model;
         this.drafts = drafts;
         this.host = host;
@@ -98,7 +98,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
 
     private void show() {
         KeyTabs now = model.tabsProperty().get();
-        Map<Key, String> titles = now.titles();
+        Map<TreePath, String> titles = now.titles();
         handles.keySet().retainAll(Set.copyOf(model.paths()));
         List<KeyTabHandle> shown = new ArrayList<>();
         for (KeyTabs.Tab tab : now.tabs()) {
@@ -124,7 +124,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         });
     }
 
-    private KeyTabHandle handle(Key path) {
+    private KeyTabHandle handle(TreePath path) {
         return new KeyTabHandle(path, model, host, texts);
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tabs;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,7 +11,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** The open keys and directories of one cluster. Confined to the FX thread. */
 public final class KeyTabsViewModel {
 
-    private final Supplier<Set<Key>> drafts;
+    private final Supplier<Set<TreePath>> drafts;
     private final ReadOnlyObjectWrapper<KeyTabs> tabs = new ReadOnlyObjectWrapper<>(KeyTabs.none());
 
     /**
@@ -19,7 +19,7 @@ public final class KeyTabsViewModel {
      *
      * @param drafts the keys that have drafts, whose tabs are pinned
      */
-    public KeyTabsViewModel(Supplier<Set<Key>> drafts) {
+    public KeyTabsViewModel(Supplier<Set<TreePath>> drafts) {
         this.drafts = drafts;
     }
 
@@ -31,7 +31,7 @@ public final class KeyTabsViewModel {
      * Shows a key or directory in its existing tab, or else in the preview tab. The tab is pinned if the key has a
      * draft.
      */
-    public void show(Key path) {
+    public void show(TreePath path) {
         set(tabs.get().show(path, drafts.get()::contains));
         if (drafts.get().contains(path)) {
             pin(path);
@@ -39,13 +39,13 @@ public final class KeyTabsViewModel {
     }
 
     /** Shows a key or directory in a pinned tab. */
-    public void open(Key path) {
+    public void open(TreePath path) {
         show(path);
         pin(path);
     }
 
     /** Pins the key's tab, if it has one. */
-    public void pin(Key path) {
+    public void pin(TreePath path) {
         set(tabs.get().pin(path));
     }
 
@@ -54,7 +54,7 @@ public final class KeyTabsViewModel {
      *
      * @param first the path shown when a cluster is opened; its preview tab is closed in favour of the saved one
      */
-    public void reopen(OpenTabs before, Key first) {
+    public void reopen(OpenTabs before, TreePath first) {
         boolean isUntouched =
                 tabs.get().tabs().stream().allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
         set(tabs.get().withRestored(before));
@@ -64,7 +64,7 @@ public final class KeyTabsViewModel {
         }
     }
 
-    public void close(Predicate<Key> isClosed) {
+    public void close(Predicate<TreePath> isClosed) {
         set(tabs.get().close(isClosed));
     }
 
@@ -79,7 +79,7 @@ public final class KeyTabsViewModel {
     }
 
     /** The open paths, from left to right. */
-    public List<Key> paths() {
+    public List<TreePath> paths() {
         return tabs.get().tabs().stream().map(KeyTabs.Tab::path).toList();
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tabs;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +11,7 @@ import java.util.Set;
  * @param paths from left to right
  * @param shown the active tab; absent if it is not among the paths
  */
-public record OpenTabs(List<Key> paths, Optional<Key> shown) {
+public record OpenTabs(List<TreePath> paths, Optional<TreePath> shown) {
 
     /**
      * Limits the saved tabs, because each takes space in the strip and costs a request when the cluster is reopened.
@@ -37,7 +37,7 @@ public record OpenTabs(List<Key> paths, Optional<Key> shown) {
         return new OpenTabs(List.of(), Optional.empty());
     }
 
-    public OpenTabs without(Set<Key> gone) {
+    public OpenTabs without(Set<TreePath> gone) {
         return new OpenTabs(
                 paths.stream().filter(path -> !gone.contains(path)).toList(),
                 shown.filter(path -> !gone.contains(path)));

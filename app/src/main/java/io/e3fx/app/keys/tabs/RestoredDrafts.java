@@ -2,7 +2,7 @@ package io.e3fx.app.keys.tabs;
 
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.Page;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import javafx.util.Subscription;
 
@@ -32,13 +32,13 @@ public final class RestoredDrafts implements Drafts.Listener {
                 .warn(
                         switch (storageError) {
                             case Drafts.StorageError.NotWritten(String problem) -> page.text("drafts.notKept", problem);
-                            case Drafts.StorageError.LimitExceeded(List<Key> keys) ->
+                            case Drafts.StorageError.LimitExceeded(List<TreePath> keys) ->
                                 page.text("drafts.noRoom", keys.size(), keys.getFirst());
                         });
     }
 
     @Override
-    public void restored(List<Key> keys) {
+    public void restored(List<TreePath> keys) {
         page.host().toast(page.text("drafts.restored", keys.size(), keys.getFirst()));
     }
 

@@ -2,10 +2,10 @@ package io.e3fx.app.keys.tabs;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ public final class RestoredTabs {
     private final KeyTabsViewModel tabs;
     private final KeyAccess access;
     private final Background background;
-    private final Key first;
+    private final TreePath first;
     private Subscription remembering = Subscription.EMPTY;
     private boolean isClosed;
 
@@ -29,7 +29,7 @@ public final class RestoredTabs {
      *
      * @param first the path shown when a cluster is opened for the first time
      */
-    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, Key first) {
+    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, TreePath first) {
         this.first = first;
         this.tabs = tabs;
         this.access = access;
@@ -54,9 +54,9 @@ public final class RestoredTabs {
     }
 
     /** Returns the paths that the cluster reports as missing. A path that cannot be read may still exist. */
-    private Set<Key> gone(OpenTabs before) throws InterruptedException {
-        Set<Key> gone = new HashSet<>();
-        for (Key path : before.paths()) {
+    private Set<TreePath> gone(OpenTabs before) throws InterruptedException {
+        Set<TreePath> gone = new HashSet<>();
+        for (TreePath path : before.paths()) {
             if (isGone(path)) {
                 gone.add(path);
             }
@@ -64,7 +64,7 @@ public final class RestoredTabs {
         return gone;
     }
 
-    private boolean isGone(Key path) throws InterruptedException {
+    private boolean isGone(TreePath path) throws InterruptedException {
         try {
             return access.list(path, new ExistenceProbe()).node().isEmpty();
         } catch (ChildFoundException | EtcdException _) {

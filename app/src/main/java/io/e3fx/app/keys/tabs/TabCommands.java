@@ -6,7 +6,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -71,14 +71,14 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     }
 
     @Override
-    public boolean isDirectory(Key path) {
+    public boolean isDirectory(TreePath path) {
         return cluster.isDirectory(path);
     }
 
     @Override
-    public void close(Predicate<Key> isClosed) {
-        Set<Key> keys = cluster.editor().draftKeys();
-        List<Key> withDrafts =
+    public void close(Predicate<TreePath> isClosed) {
+        Set<TreePath> keys = cluster.editor().draftKeys();
+        List<TreePath> withDrafts =
                 tabs.paths().stream().filter(isClosed).filter(keys::contains).toList();
         tabs.close(isClosed);
         if (!withDrafts.isEmpty() && !isDraftNoticeShown) {
@@ -91,7 +91,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     }
 
     @Override
-    public void copyPath(Key path) {
+    public void copyPath(TreePath path) {
         host.copy(path.text(), texts.get("copied.path"));
     }
 
@@ -105,7 +105,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         view.close();
     }
 
-    private void open(Key path) {
+    private void open(TreePath path) {
         tabs.open(path);
         focusContent.run();
     }

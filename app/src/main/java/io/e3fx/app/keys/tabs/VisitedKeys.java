@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tabs;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  * @param keys oldest first, at most {@link #MAX_KEYS}
  * @param position the index of the current key; -1 before the first visit
  */
-record VisitedKeys(List<Key> keys, int position) {
+record VisitedKeys(List<TreePath> keys, int position) {
 
     static final int MAX_KEYS = 100;
     static final VisitedKeys NONE = new VisitedKeys(List.of(), -1);
@@ -22,11 +22,11 @@ record VisitedKeys(List<Key> keys, int position) {
     /**
      * Appends a key after the current key and discards the forward history. Visiting the current key changes nothing.
      */
-    VisitedKeys visit(Key key) {
+    VisitedKeys visit(TreePath key) {
         if (position >= 0 && current().equals(key)) {
             return this;
         }
-        List<Key> next = new ArrayList<>(keys.subList(Math.max(0, position + 2 - MAX_KEYS), position + 1));
+        List<TreePath> next = new ArrayList<>(keys.subList(Math.max(0, position + 2 - MAX_KEYS), position + 1));
         next.add(key);
         return new VisitedKeys(next, next.size() - 1);
     }
@@ -40,7 +40,7 @@ record VisitedKeys(List<Key> keys, int position) {
         return new VisitedKeys(keys, position + steps);
     }
 
-    Key current() {
+    TreePath current() {
         return keys.get(position);
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.session.history.KeyChange;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +41,8 @@ public final class ChangeMarks {
 
     private final long revision;
     private final Map<Bytes, Tally> keys = new HashMap<>();
-    private final Map<Key, Tally> directories = new HashMap<>();
-    private final Map<Key, Set<Key>> childrenWithAdditions = new HashMap<>();
+    private final Map<TreePath, Tally> directories = new HashMap<>();
+    private final Map<TreePath, Set<TreePath>> childrenWithAdditions = new HashMap<>();
 
     public ChangeMarks(long revision) {
         this.revision = revision;
@@ -59,28 +59,28 @@ public final class ChangeMarks {
         Tally after = existed ? new Tally(0, exists, 1 - exists) : new Tally(exists, 0, 0);
         keys.put(change.key().bytes(), after);
         Tally difference = after.plus(before, -1);
-        for (Key child = change.key(); !child.isRoot(); child = child.parent()) {
+        for (TreePath child = change.key(); !child.isRoot(); child = child.parent()) {
             directories.merge(child.parent(), difference, (sum, more) -> sum.plus(more, 1));
             if (!existed) {
-                Set<Key> siblings = childrenWithAdditions.computeIfAbsent(child.parent(), _ -> new TreeSet<>());
+                Set<TreePath> siblings = childrenWithAdditions.computeIfAbsent(child.parent(), _ -> new TreeSet<>());
                 var _ = of(child, true).added() > 0 ? siblings.add(child) : siblings.remove(child);
             }
         }
     }
 
-    public Tally of(Key path, boolean isDirectory) {
+    public Tally of(TreePath path, boolean isDirectory) {
         Tally own = keys.getOrDefault(path.bytes(), Tally.NONE);
         return isDirectory ? own.plus(directories.getOrDefault(path, Tally.NONE), 1) : own;
     }
 
-    public int addedBelow(Key directory) {
+    public int addedBelow(TreePath directory) {
         return directories.getOrDefault(directory, Tally.NONE).added();
     }
 
     /** Returns the listing plus a row, without a value, for each child created after the displayed revision. */
-    Children withAdded(Key directory, Children listed) {
+    Children withAdded(TreePath directory, Children listed) {
         Children all = listed;
-        for (Key child : childrenWithAdditions.getOrDefault(directory, Set.of())) {
+        for (TreePath child : childrenWithAdditions.getOrDefault(directory, Set.of())) {
             if (all.size() == listed.size() + MAX_ADDED_ROWS) {
                 break;
             }

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,12 +55,12 @@ public final class Children {
         return index < directories.size() ? directories.get(index) : keys.get(index - directories.size());
     }
 
-    public Optional<TreeEntry> find(Key key) {
+    public Optional<TreeEntry> find(TreePath key) {
         return directories.find(key).or(() -> keys.find(key));
     }
 
     /** Returns the index of the entry with this full path, or a negative number if there is none. */
-    public int indexOf(Key key) {
+    public int indexOf(TreePath key) {
         int index = directories.indexOf(key);
         if (index >= 0) {
             return index;
@@ -76,13 +76,13 @@ public final class Children {
                 : new Children(directories.minus(entry.key()), keys.plus(entry));
     }
 
-    Children minus(Key key) {
+    Children minus(TreePath key) {
         return new Children(directories.minus(key), keys.minus(key));
     }
 
     /** Returns the hidden children of the directory, which are adjacent in sort order. */
-    List<TreeEntry> hidden(Key directory) {
-        Key first = directory.child("_");
+    List<TreeEntry> hidden(TreePath directory) {
+        TreePath first = directory.child("_");
         List<TreeEntry> hidden = new ArrayList<>();
         directories.forEachWhile(first, TreeEntry::isHidden, hidden::add);
         keys.forEachWhile(first, TreeEntry::isHidden, hidden::add);

@@ -3,12 +3,12 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.session.KeyCounter;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,20 +52,20 @@ public final class DirectoryCounts {
         }
     }
 
-    private final Key top;
+    private final TreePath top;
     private final Supplier<KeyAccess> source;
     private final Background background;
     private final Supplier<KeyTree> tree;
     private final RowPreviews rows;
     private final BooleanSupplier mustWait;
-    private final SequencedMap<Key, State> states = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<TreePath, State> states = new LinkedHashMap<>(16, 0.75f, true);
     private final ReadOnlyObjectWrapper<Optional<KeyCount>> total = new ReadOnlyObjectWrapper<>(Optional.empty());
     private long watchedRevision;
     private boolean isActive;
     private boolean isBusy;
 
     DirectoryCounts(
-            Key top,
+            TreePath top,
             Supplier<KeyAccess> source,
             Background background,
             Supplier<KeyTree> tree,
@@ -106,7 +106,7 @@ public final class DirectoryCounts {
             return;
         }
         watchedRevision = Math.max(watchedRevision, event.revision());
-        Key key = event.node().key();
+        TreePath key = event.node().key();
         Stream.concat(key.ancestors().stream(), Stream.of(top.isAtOrBelow(key) ? top : key))
                 .map(states::get)
                 .filter(Objects::nonNull)
@@ -158,7 +158,7 @@ public final class DirectoryCounts {
         }
     }
 
-    private Optional<KeyCount> known(Key directory) {
+    private Optional<KeyCount> known(TreePath directory) {
         State state = state(directory);
         return listed(directory).or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
     }
@@ -167,7 +167,7 @@ public final class DirectoryCounts {
      * Derives the count of a loaded directory without subdirectories from its listing. In v3, this needs an earlier
      * count request, which shows whether the user may read all of the keys.
      */
-    private Optional<KeyCount> listed(Key directory) {
+    private Optional<KeyCount> listed(TreePath directory) {
         State state = state(directory);
         Optional<Precision> precision = isV2()
                 ? Optional.of(Precision.EXACT)
@@ -179,21 +179,21 @@ public final class DirectoryCounts {
                 .flatMap(children -> precision.map(known -> new KeyCount(children.keyCount(), known)));
     }
 
-    private boolean isDue(Key directory) {
+    private boolean isDue(TreePath directory) {
         State state = state(directory);
         return state.isOutdated()
                 && !now().isBefore(state.due)
                 && listed(directory).isEmpty();
     }
 
-    private State state(Key directory) {
+    private State state(TreePath directory) {
         if (states.size() > MAX_CACHED) {
             states.pollFirstEntry();
         }
         return states.computeIfAbsent(directory, _ -> new State());
     }
 
-    private void count(Key directory) {
+    private void count(TreePath directory) {
         isBusy = true;
         State state = state(directory);
         // A lagging v2 member may respond without changes that the watch has already delivered.

@@ -2,11 +2,11 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyAccess.Lookup;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +45,7 @@ public final class DirectoryLoads {
     private static final int MANY_ROWS = 10_000;
 
     /** The child that a change affects. The change is direct if it is to the child itself, not to a key below it. */
-    private record Affected(Key child, boolean isDirect) {}
+    private record Affected(TreePath child, boolean isDirect) {}
 
     record Progress(int children, long bytes) {}
 
@@ -58,23 +58,23 @@ public final class DirectoryLoads {
 
     private final Supplier<KeyAccess> access;
     private final Background background;
-    private final BiConsumer<Key, Children> progressed;
-    private final BiConsumer<Key, Loaded> done;
-    private final BiConsumer<Key, EtcdException> failed;
-    private final Map<Key, Progress> progress = new HashMap<>();
-    private final Map<Key, Subscription> running = new HashMap<>();
-    private final Map<Key, Collector> collectors = new HashMap<>();
-    private final Deque<Key> waiting = new ArrayDeque<>();
+    private final BiConsumer<TreePath, Children> progressed;
+    private final BiConsumer<TreePath, Loaded> done;
+    private final BiConsumer<TreePath, EtcdException> failed;
+    private final Map<TreePath, Progress> progress = new HashMap<>();
+    private final Map<TreePath, Subscription> running = new HashMap<>();
+    private final Map<TreePath, Collector> collectors = new HashMap<>();
+    private final Deque<TreePath> waiting = new ArrayDeque<>();
 
     /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
-    private final Set<Key> stale = new HashSet<>();
+    private final Set<TreePath> stale = new HashSet<>();
 
     DirectoryLoads(
             Supplier<KeyAccess> access,
             Background background,
-            BiConsumer<Key, Children> progressed,
-            BiConsumer<Key, Loaded> done,
-            BiConsumer<Key, EtcdException> failed) {
+            BiConsumer<TreePath, Children> progressed,
+            BiConsumer<TreePath, Loaded> done,
+            BiConsumer<TreePath, EtcdException> failed) {
         this.access = access;
         this.background = background;
         this.progressed = progressed;
@@ -83,7 +83,7 @@ public final class DirectoryLoads {
     }
 
     /** Puts the directory at the front of the queue. */
-    void enqueueFirst(Key directory) {
+    void enqueueFirst(TreePath directory) {
         if (!running.containsKey(directory)) {
             waiting.remove(directory);
             waiting.addFirst(directory);
@@ -93,8 +93,8 @@ public final class DirectoryLoads {
     }
 
     /** Puts the directories at the end of the queue. */
-    void enqueueLast(Set<Key> directories) {
-        for (Key directory : directories) {
+    void enqueueLast(Set<TreePath> directories) {
+        for (TreePath directory : directories) {
             if (progress.putIfAbsent(directory, new Progress(0, 0)) == null) {
                 waiting.addLast(directory);
             }
@@ -120,7 +120,7 @@ public final class DirectoryLoads {
     }
 
     /** Cancels the read; returns false if none was queued or in flight. */
-    boolean cancel(Key directory) {
+    boolean cancel(TreePath directory) {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
         stale.remove(directory);
@@ -139,7 +139,7 @@ public final class DirectoryLoads {
     }
 
     /** The progress of the read, if one is queued or in flight. */
-    Optional<Progress> progress(Key directory) {
+    Optional<Progress> progress(TreePath directory) {
         return Optional.ofNullable(progress.get(directory));
     }
 
@@ -152,7 +152,7 @@ public final class DirectoryLoads {
     void retain(KeyTree.Change change) {
         collectors.forEach((directory, collector) -> {
             if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {
-                Key child = change.key().childOf(directory);
+                TreePath child = change.key().childOf(directory);
                 boolean isDirect = child.equals(change.key());
                 if (isDirect || !change.isRemoval()) {
                     collector.retained.putLast(new Affected(child, isDirect), change);
@@ -162,13 +162,13 @@ public final class DirectoryLoads {
     }
 
     /** Returns the changes saved by {@link #retain}, oldest first. Call only from the read's callbacks. */
-    Collection<KeyTree.Change> retained(Key directory) {
+    Collection<KeyTree.Change> retained(TreePath directory) {
         return Objects.requireNonNull(collectors.get(directory)).retained.values();
     }
 
     private void startWaiting() {
         while (running.size() < MAX_IN_FLIGHT && !waiting.isEmpty()) {
-            Key directory = waiting.removeFirst();
+            TreePath directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
             collectors.put(directory, collector);
             running.put(directory, Subscription.EMPTY);
@@ -180,7 +180,7 @@ public final class DirectoryLoads {
         }
     }
 
-    private void finished(Key directory, Runnable report) {
+    private void finished(TreePath directory, Runnable report) {
         running.remove(directory);
         if (stale.remove(directory)) {
             waiting.addFirst(directory);
@@ -194,7 +194,7 @@ public final class DirectoryLoads {
 
     /** Collects the children of one directory. Confined to the thread that reads. */
     private final class Collector implements Listing {
-        private final Key directory;
+        private final TreePath directory;
 
         /** Unlike the other fields, this map is confined to the FX thread. */
         private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
@@ -204,7 +204,7 @@ public final class DirectoryLoads {
         private boolean isTooMany;
         private long lastNanos = background.scheduler().nanoTime();
 
-        Collector(Key directory) {
+        Collector(TreePath directory) {
             this.directory = directory;
         }
 

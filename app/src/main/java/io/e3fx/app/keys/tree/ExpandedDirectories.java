@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,43 +12,43 @@ import java.util.function.Predicate;
 final class ExpandedDirectories {
 
     /** The expanded directories, grouped by parent. The root is stored as its own child. */
-    private final Map<Key, Set<Key>> byParent = new HashMap<>();
+    private final Map<TreePath, Set<TreePath>> byParent = new HashMap<>();
 
     /** Expands the directory; returns false if it was already expanded. */
-    boolean open(Key directory) {
+    boolean open(TreePath directory) {
         return byParent.computeIfAbsent(directory.parent(), _ -> new TreeSet<>())
                 .add(directory);
     }
 
     /** Collapses the directory; returns false if it was not expanded. */
-    boolean close(Key directory) {
-        Set<Key> siblings = byParent.get(directory.parent());
+    boolean close(TreePath directory) {
+        Set<TreePath> siblings = byParent.get(directory.parent());
         return siblings != null && siblings.remove(directory);
     }
 
     /** Whether the user expanded the directory. */
-    boolean isOpen(Key directory) {
+    boolean isOpen(TreePath directory) {
         return byParent.getOrDefault(directory.parent(), Set.of()).contains(directory);
     }
 
     /** Returns the expanded children of the directory, sorted. */
-    List<Key> in(Key directory) {
+    List<TreePath> in(TreePath directory) {
         return byParent.getOrDefault(directory, Set.of()).stream()
                 .filter(child -> !child.isRoot())
                 .toList();
     }
 
     /** Collapses the directory's descendants. */
-    void closeBelow(Key directory) {
-        for (Key child : in(directory)) {
+    void closeBelow(TreePath directory) {
+        for (TreePath child : in(directory)) {
             close(child);
             closeBelow(child);
         }
     }
 
     /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
-    void closeGone(Key directory, Children children, Predicate<Key> isHidden) {
-        for (Key child : in(directory)) {
+    void closeGone(TreePath directory, Children children, Predicate<TreePath> isHidden) {
+        for (TreePath child : in(directory)) {
             boolean isPresent =
                     children.find(child).filter(TreeEntry::isDirectory).isPresent();
             if (!isPresent && !isHidden.test(child)) {

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,7 @@ public final class KeyTree {
      * @param keys the keys in them that were added or updated
      * @param evicted the changes that are no longer retained for replay, oldest first
      */
-    record Step(KeyTree tree, Set<Key> directories, Set<Key> keys, List<Change> evicted) {}
+    record Step(KeyTree tree, Set<TreePath> directories, Set<TreePath> keys, List<Change> evicted) {}
 
     /** The parts of an event that the tree uses. */
     record Change(TreeEntry entry, boolean isRemoval, long revision) {
@@ -54,7 +54,7 @@ public final class KeyTree {
             return new Change(TreeEntry.of(event.node()), event.isDelete(), event.revision());
         }
 
-        Key key() {
+        TreePath key() {
             return entry.key();
         }
 
@@ -68,12 +68,12 @@ public final class KeyTree {
         }
     }
 
-    private final TreePMap<Key, Directory> directories;
+    private final TreePMap<TreePath, Directory> directories;
 
     private final PVector<Change> recent;
     private final boolean hasHiddenKeys;
 
-    private KeyTree(TreePMap<Key, Directory> directories, PVector<Change> recent, boolean hasHiddenKeys) {
+    private KeyTree(TreePMap<TreePath, Directory> directories, PVector<Change> recent, boolean hasHiddenKeys) {
         this.hasHiddenKeys = hasHiddenKeys;
         this.directories = directories;
 
@@ -90,32 +90,32 @@ public final class KeyTree {
     }
 
     /** Whether listings omit this key. */
-    public boolean isHidden(Key key) {
+    public boolean isHidden(TreePath key) {
         return hasHiddenKeys && V2Names.isHidden(key);
     }
 
     /** The directory, if all of it was loaded. */
-    public Optional<Directory> directory(Key key) {
+    public Optional<Directory> directory(TreePath key) {
         return listed(key).filter(Directory::isComplete);
     }
 
     /** The directory, even if only a part of it was loaded. */
-    public Optional<Directory> listed(Key key) {
+    public Optional<Directory> listed(TreePath key) {
         return Optional.ofNullable(directories.get(key));
     }
 
     /** The paths of all fully or partly loaded directories, sorted. */
-    public Set<Key> loadedDirectories() {
+    public Set<TreePath> loadedDirectories() {
         return directories.keySet();
     }
 
     /** Looks up the entry in its parent; absent for the root or if the parent is not loaded. */
-    public Optional<TreeEntry> entry(Key key) {
+    public Optional<TreeEntry> entry(TreePath key) {
         return listed(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
     /** Returns those keys that are in the tree or in a directory that is only partly loaded, sorted by path. */
-    List<Key> present(Collection<Key> keys) {
+    List<TreePath> present(Collection<TreePath> keys) {
         return keys.stream()
                 .filter(key -> key.isRoot()
                         || listed(key.parent())
@@ -140,7 +140,7 @@ public final class KeyTree {
     }
 
     /** The hidden entries that are known in the directory. */
-    List<TreeEntry> hidden(Key directory) {
+    List<TreeEntry> hidden(TreePath directory) {
         return listed(directory)
                 .filter(_ -> hasHiddenKeys)
                 .map(loaded -> loaded.children().hidden(directory))
@@ -148,12 +148,12 @@ public final class KeyTree {
     }
 
     /** Adds a directory's listing and replays any newer events onto it. */
-    public KeyTree loaded(Key key, Children listing, long etcdIndex) {
+    public KeyTree loaded(TreePath key, Children listing, long etcdIndex) {
         return loaded(key, new Directory(etcdIndex, listing, true), List.of());
     }
 
     /** Adds a listing and replays newer events onto it, including those evicted from the replay buffer meanwhile. */
-    KeyTree loaded(Key key, Directory listing, Collection<Change> evicted) {
+    KeyTree loaded(TreePath key, Directory listing, Collection<Change> evicted) {
         Draft draft = new Draft(directories);
         Children children = listing.children();
         for (TreeEntry hidden : hidden(key)) {
@@ -174,7 +174,7 @@ public final class KeyTree {
      * @param etcdIndex the index of the read; newer events take precedence
      */
     public KeyTree reread(TreeEntry entry, long etcdIndex) {
-        Key parent = entry.key().parent();
+        TreePath parent = entry.key().parent();
         Directory directory = directories.get(parent);
         if (directory == null || isSuperseded(entry.key(), etcdIndex)) {
             return this;
@@ -188,7 +188,7 @@ public final class KeyTree {
     }
 
     /** Removes an entry that was found missing at the given index. */
-    public KeyTree missing(Key key, long etcdIndex) {
+    public KeyTree missing(TreePath key, long etcdIndex) {
         if (isSuperseded(key, etcdIndex)) {
             return this;
         }
@@ -216,8 +216,8 @@ public final class KeyTree {
         Draft draft = new Draft(directories);
         PVector<Change> remembered = recent;
         List<Change> evicted = new ArrayList<>();
-        Set<Key> touched = new HashSet<>();
-        Set<Key> keys = new HashSet<>();
+        Set<TreePath> touched = new HashSet<>();
+        Set<TreePath> keys = new HashSet<>();
         for (Event event : events) {
             Change change = Change.of(event);
             remembered = remembered.plus(change);
@@ -226,7 +226,7 @@ public final class KeyTree {
                 remembered = remembered.minus(0);
             }
             boolean isApplied = false;
-            for (Key above : change.key().ancestors()) {
+            for (TreePath above : change.key().ancestors()) {
                 if (draft.apply(above, change)) {
                     touched.add(above);
                     isApplied = true;
@@ -241,7 +241,7 @@ public final class KeyTree {
     }
 
     /** Whether an event after the given index affected the key or its descendants. */
-    private boolean isSuperseded(Key key, long etcdIndex) {
+    private boolean isSuperseded(TreePath key, long etcdIndex) {
         return recent.stream()
                 .anyMatch(change -> change.revision() > etcdIndex
                         && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
@@ -249,9 +249,9 @@ public final class KeyTree {
 
     /** A mutable working copy of the tree. Confined to one method call. */
     private final class Draft {
-        private TreePMap<Key, Directory> directories;
+        private TreePMap<TreePath, Directory> directories;
 
-        Draft(TreePMap<Key, Directory> directories) {
+        Draft(TreePMap<TreePath, Directory> directories) {
             this.directories = directories;
         }
 
@@ -259,19 +259,19 @@ public final class KeyTree {
             return new KeyTree(directories, recent, hasHiddenKeys);
         }
 
-        void put(Key path, Directory directory) {
+        void put(TreePath path, Directory directory) {
             directories = directories.plus(path, directory);
         }
 
         /** Applies the change to a directory's children; returns false if it does not affect them. */
-        boolean apply(Key path, Change change) {
+        boolean apply(TreePath path, Change change) {
             Directory directory = directories.get(path);
-            Key key = change.key();
+            TreePath key = change.key();
             boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
             if (directory == null || change.revision() < directory.etcdIndex() || !isBelow) {
                 return false;
             }
-            Key child = key.childOf(path);
+            TreePath child = key.childOf(path);
             boolean isDeeper = !child.equals(key);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
@@ -303,12 +303,12 @@ public final class KeyTree {
         }
 
         /** Unloads the subdirectories that are missing from the directory's new listing. */
-        void dropLost(Key key) {
+        void dropLost(TreePath key) {
             Directory directory = directories.get(key);
             if (directory == null || !directory.isComplete()) {
                 return;
             }
-            for (Key path : List.copyOf(below(key))) {
+            for (TreePath path : List.copyOf(below(key))) {
                 boolean isChild = path.parent().equals(key);
                 boolean isKnown = isHidden(path)
                         || directory
@@ -323,13 +323,13 @@ public final class KeyTree {
         }
 
         /** Unloads the directory and its descendants. */
-        void forget(Key key) {
+        void forget(TreePath key) {
             directories = directories.minusAll(below(key)).minus(key);
         }
 
         /** The loaded directories below this one. */
-        private Set<Key> below(Key key) {
-            return directories.tailMap(Key.of(key.prefix(), key.separator()), true).keySet().stream()
+        private Set<TreePath> below(TreePath key) {
+            return directories.tailMap(TreePath.of(key.prefix(), key.separator()), true).keySet().stream()
                     .takeWhile(path -> path.bytes().startsWith(key.prefix()))
                     .filter(path -> !path.equals(key))
                     .collect(Collectors.toSet());

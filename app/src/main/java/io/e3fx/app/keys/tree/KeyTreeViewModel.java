@@ -3,11 +3,11 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyAccess.Lookup;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,13 +27,13 @@ public final class KeyTreeViewModel {
     /** Notified when directories' children or keys change. */
     public interface Listener {
         /** Called with the directories whose children may have changed, and the keys that were added or updated. */
-        void changed(Set<Key> directories, Set<Key> keys);
+        void changed(Set<TreePath> directories, Set<TreePath> keys);
     }
 
     /** Rows that scroll out of view within this time are not loaded. */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
-    private final Key top;
+    private final TreePath top;
 
     private final AtomicReference<KeyAccess> source;
     private final DirectoryCounts counts;
@@ -60,7 +60,7 @@ public final class KeyTreeViewModel {
      * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
      */
     public KeyTreeViewModel(
-            Key top,
+            TreePath top,
             boolean hasHiddenKeys,
             KeyAccess access,
             Background background,
@@ -88,7 +88,7 @@ public final class KeyTreeViewModel {
         counts = new DirectoryCounts(top, source::get, background, tree::get, previews, loader::lacksFirstRows);
     }
 
-    public Key top() {
+    public TreePath top() {
         return top;
     }
 
@@ -101,7 +101,7 @@ public final class KeyTreeViewModel {
     }
 
     /** The most recently selected path, which is shown beside the tree. */
-    public ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
+    public ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
         return selection.selectedProperty();
     }
 
@@ -111,7 +111,7 @@ public final class KeyTreeViewModel {
     }
 
     /** What a command on the selection acts on; see {@link TreeSelection#targets}. */
-    public List<Key> selectedKeys() {
+    public List<TreePath> selectedKeys() {
         return selection.targets();
     }
 
@@ -139,28 +139,28 @@ public final class KeyTreeViewModel {
     }
 
     /** Whether there is a directory of this name, as far as is known. */
-    public boolean isDirectory(Key path) {
+    public boolean isDirectory(TreePath path) {
         return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
 
     /** The directory at this path; absent if it does not exist or is not known yet. */
-    public Optional<KeyNode> knownDirectory(Key path) {
+    public Optional<KeyNode> knownDirectory(TreePath path) {
         Optional<TreeEntry> entry =
                 path.equals(top) ? tree.get().listed(path).map(_ -> TreeEntry.directory(path, 0)) : entry(path);
         return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
     }
 
-    private Optional<TreeEntry> entry(Key path) {
+    private Optional<TreeEntry> entry(TreePath path) {
         return tree.get().entry(path).or(() -> selection.found(path));
     }
 
-    public void select(Optional<Key> key) {
+    public void select(Optional<TreePath> key) {
         selection.select(key);
     }
 
     /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
-    public void reveal(Key key) {
-        List<Key> above = key.ancestors().stream()
+    public void reveal(TreePath key) {
+        List<TreePath> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))
                 .toList();
         Stream.concat(above.stream(), Stream.of(key))
@@ -170,12 +170,12 @@ public final class KeyTreeViewModel {
         select(Optional.of(key));
     }
 
-    public boolean isOpen(Key directory) {
+    public boolean isOpen(TreePath directory) {
         return expanded.isOpen(directory);
     }
 
     /** Expands a directory, loading it if necessary. */
-    public void open(Key directory) {
+    public void open(TreePath directory) {
         boolean isNew = expanded.open(directory);
         loader.ensureLoaded(directory);
         if (isNew) {
@@ -184,7 +184,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Expands the directory and all its loaded descendants. */
-    public void openLoaded(Key directory) {
+    public void openLoaded(TreePath directory) {
         open(directory);
         tree.get().loadedDirectories().stream()
                 .filter(path -> path.isAtOrBelow(directory))
@@ -193,7 +193,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Collapses a directory, which stays loaded and up to date. */
-    public void close(Key directory) {
+    public void close(TreePath directory) {
         if (expanded.close(directory)) {
             selection.closed(directory);
             showLines();
@@ -201,7 +201,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Collapses the directory and all its descendants. */
-    public void closeAll(Key directory) {
+    public void closeAll(TreePath directory) {
         close(directory);
         expanded.closeBelow(directory);
         showLines();
@@ -229,7 +229,7 @@ public final class KeyTreeViewModel {
     /** Switches to or from a past revision. Discards all rows, so that two revisions are never shown together. */
     public void startOver(KeyAccess keys, boolean isPastRevision) {
         isPast = isPastRevision;
-        Set<Key> forgotten = tree.get().loadedDirectories();
+        Set<TreePath> forgotten = tree.get().loadedDirectories();
         source.set(keys);
         loader.clear();
         counts.clear();
@@ -298,7 +298,7 @@ public final class KeyTreeViewModel {
         changed(Set.of(entry.key().parent()), Set.of(entry.key()));
     }
 
-    private void closeGone(Key directory) {
+    private void closeGone(TreePath directory) {
         boolean isPartial =
                 tree.get().listed(directory).filter(rows -> !rows.isComplete()).isPresent();
         if (isPast || isPartial || !directory.isAtOrBelow(top)) {
@@ -310,14 +310,14 @@ public final class KeyTreeViewModel {
                 tree.get()::isHidden);
     }
 
-    private void listed(Key directory) {
+    private void listed(TreePath directory) {
         closeGone(directory);
         Stream.concat(expanded.in(directory).stream(), selectedProperty().get().stream())
                 .filter(child -> child.parent().equals(directory) && isDirectory(child))
                 .forEach(loader::loadUnlessStopped);
     }
 
-    private void changed(Set<Key> directories, Set<Key> keys) {
+    private void changed(Set<TreePath> directories, Set<TreePath> keys) {
         loader.updateFreshness();
         showLines();
         counts.update();

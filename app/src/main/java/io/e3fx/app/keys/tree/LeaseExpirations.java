@@ -2,7 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,16 +1,16 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 
 /**
  * The identity of a tree line, which is stable when the line's content changes.
  *
  * @param isPlaceholder whether the line is the placeholder for the children of the directory {@code key}
  */
-public record LineId(Key key, boolean isPlaceholder) {
+public record LineId(TreePath key, boolean isPlaceholder) {
 
     /** The line of a key or directory. */
-    public static LineId of(Key key) {
+    public static LineId of(TreePath key) {
         return new LineId(key, false);
     }
 }

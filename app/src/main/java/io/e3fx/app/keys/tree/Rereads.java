@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyAccess.Lookup;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -52,11 +52,11 @@ final class Rereads {
     private final Supplier<KeyAccess> access;
     private final Background background;
     private final Supplier<KeyTree> tree;
-    private final BiConsumer<Key, Lookup> done;
-    private final Consumer<Key> readDirectory;
-    private final Set<Key> hidden = new LinkedHashSet<>();
-    private final Set<Key> running = new HashSet<>();
-    private final Map<Key, Instant> nextTimes = new HashMap<>();
+    private final BiConsumer<TreePath, Lookup> done;
+    private final Consumer<TreePath> readDirectory;
+    private final Set<TreePath> hidden = new LinkedHashSet<>();
+    private final Set<TreePath> running = new HashSet<>();
+    private final Map<TreePath, Instant> nextTimes = new HashMap<>();
     private Instant nextHidden = Instant.MIN;
 
     /**
@@ -69,8 +69,8 @@ final class Rereads {
             Supplier<KeyAccess> access,
             Background background,
             Supplier<KeyTree> tree,
-            BiConsumer<Key, Lookup> done,
-            Consumer<Key> readDirectory) {
+            BiConsumer<TreePath, Lookup> done,
+            Consumer<TreePath> readDirectory) {
         this.access = access;
         this.background = background;
         this.tree = tree;
@@ -79,7 +79,7 @@ final class Rereads {
     }
 
     /** Starts tracking a hidden key, evicting the oldest one if there are too many. */
-    void track(Key key) {
+    void track(TreePath key) {
         if (hidden.add(key) && hidden.size() > MAX_HIDDEN_KEYS) {
             hidden.remove(hidden.iterator().next());
         }
@@ -87,8 +87,8 @@ final class Rereads {
     }
 
     /** Reads the directory's tracked hidden keys, which its listing omits. */
-    void directoryLoaded(Key directory) {
-        for (Key key : List.copyOf(hidden)) {
+    void directoryLoaded(TreePath directory) {
+        for (TreePath key : List.copyOf(hidden)) {
             if (key.parent().equals(directory)) {
                 read(key);
             }
@@ -105,7 +105,7 @@ final class Rereads {
     }
 
     private void readHidden() {
-        for (Key directory : tree.get().loadedDirectories()) {
+        for (TreePath directory : tree.get().loadedDirectories()) {
             int size = tree.get()
                     .listed(directory)
                     .map(loaded -> loaded.children().size())
@@ -120,7 +120,7 @@ final class Rereads {
     }
 
     private void readOverdue(Instant now) {
-        Map<Key, Set<Key>> due = new HashMap<>();
+        Map<TreePath, Set<TreePath>> due = new HashMap<>();
         for (TreeEntry entry : tree.get().expired(now.minus(GRACE).toEpochMilli(), MAX_OVERDUE)) {
             due.computeIfAbsent(entry.key().parent(), _ -> new LinkedHashSet<>())
                     .add(entry.key());
@@ -133,7 +133,7 @@ final class Rereads {
                 }
                 return;
             }
-            for (Key key : keys) {
+            for (TreePath key : keys) {
                 if (running.size() < MAX_IN_FLIGHT && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
                     read(key);
                 }
@@ -142,13 +142,13 @@ final class Rereads {
     }
 
     /** Whether the key's expiration has changed. If so, the key is polled without backoff when its new TTL elapses. */
-    private boolean isRenewed(Key key, Lookup result) {
+    private boolean isRenewed(TreePath key, Lookup result) {
         return result.node()
                 .filter(node -> !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration)))
                 .isPresent();
     }
 
-    private void read(Key key) {
+    private void read(TreePath key) {
         if (!running.add(key)) {
             return;
         }

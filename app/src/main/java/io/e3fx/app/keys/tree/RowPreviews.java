@@ -3,10 +3,10 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,13 +48,13 @@ public final class RowPreviews {
     private static final int MAX_CACHED = 5_000;
     private static final int RETRY_TICKS = 5;
 
-    private record Version(Key key, long modRevision) {
+    private record Version(TreePath key, long modRevision) {
         static Version of(TreeEntry entry) {
             return new Version(entry.key(), entry.modRevision());
         }
     }
 
-    private record Batch(Map<Key, TreeEntry> entries, int largestValueBytes) {}
+    private record Batch(Map<TreePath, TreeEntry> entries, int largestValueBytes) {}
 
     private final Supplier<KeyAccess> access;
     private final Background background;
@@ -214,7 +214,7 @@ public final class RowPreviews {
     private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes =
                 access.get().readAll(wanted.stream().map(Version::key).toList());
-        Map<Key, TreeEntry> entries = new HashMap<>();
+        Map<TreePath, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyEntry node : nodes) {
             entries.put(node.key(), KeyEntry.isMarker(node) ? TreeEntry.marked(node) : TreeEntry.of(node));

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Set;
  * @param isPartial whether keys are missing from the selection because their directory was not fully loaded
  */
 public record Selection(
-        Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount, boolean isPartial) {
+        Optional<LineId> cursor, Optional<LineId> anchor, Set<TreePath> keys, int omittedCount, boolean isPartial) {
 
     /**
      * The most keys that can be selected. It equals a plan's key limit and keeps selecting fast. To act on more keys,
@@ -33,7 +33,7 @@ public record Selection(
         return new Selection(Optional.empty(), Optional.empty(), Set.of(), 0, false);
     }
 
-    static Selection only(Key key) {
+    static Selection only(TreePath key) {
         return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0, false);
     }
 
@@ -42,8 +42,8 @@ public record Selection(
     }
 
     /** Adds the key to the selection, or removes it if it is already selected. */
-    Selection toggled(Key key) {
-        Set<Key> next = new HashSet<>(keys);
+    Selection toggled(TreePath key) {
+        Set<TreePath> next = new HashSet<>(keys);
         boolean isFull = !next.remove(key) && next.size() == MAX_KEYS;
         if (!isFull && !keys.contains(key)) {
             next.add(key);
@@ -63,8 +63,8 @@ public record Selection(
         }
         int step = start <= end ? 1 : -1;
         int index = start;
-        Set<Key> unfinished = new HashSet<>();
-        Set<Key> next = new HashSet<>();
+        Set<TreePath> unfinished = new HashSet<>();
+        Set<TreePath> next = new HashSet<>();
         while (index != end + step && next.size() < MAX_KEYS) {
             int at = index;
             lines.keyAt(at)
@@ -80,14 +80,14 @@ public record Selection(
     Selection allOf(KeyTree.Directory directory) {
         Children children = directory.children();
         int count = Math.min(children.size(), MAX_KEYS);
-        Set<Key> next = HashSet.newHashSet(count);
+        Set<TreePath> next = HashSet.newHashSet(count);
         for (int index = 0; index < count; index++) {
             next.add(children.get(index).key());
         }
         return new Selection(cursor, anchor, next, children.size() - count, !directory.isComplete());
     }
 
-    public boolean contains(Key key) {
+    public boolean contains(TreePath key) {
         return keys.contains(key);
     }
 }

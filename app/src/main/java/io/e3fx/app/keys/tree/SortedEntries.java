@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ final class SortedEntries {
             this.soonestMillis = soonest;
         }
 
-        int find(Key key) {
+        int find(TreePath key) {
             int low = 0;
             int high = entries.length - 1;
             while (low <= high) {
@@ -103,13 +103,13 @@ final class SortedEntries {
         return chunks[chunk].entries[index - starts[chunk]];
     }
 
-    Optional<TreeEntry> find(Key key) {
+    Optional<TreeEntry> find(TreePath key) {
         int index = indexOf(key);
         return index < 0 ? Optional.empty() : Optional.of(get(index));
     }
 
     /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
-    int indexOf(Key key) {
+    int indexOf(TreePath key) {
         if (chunks.length == 0) {
             return -1;
         }
@@ -145,7 +145,7 @@ final class SortedEntries {
                 new Chunk(Arrays.copyOfRange(after, middle, after.length)));
     }
 
-    SortedEntries minus(Key key) {
+    SortedEntries minus(TreePath key) {
         int index = chunks.length == 0 ? -1 : chunks[chunkFor(key)].find(key);
         if (index < 0) {
             return this;
@@ -170,7 +170,7 @@ final class SortedEntries {
     }
 
     /** Visits the entries starting at {@code from} while they match the predicate. */
-    void forEachWhile(Key from, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
+    void forEachWhile(TreePath from, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
         int first = indexOf(from);
         int index = first < 0 ? -first - 1 : first;
         while (index < size() && condition.test(get(index))) {
@@ -197,7 +197,7 @@ final class SortedEntries {
     }
 
     /** Returns the index of the chunk in which the key belongs. */
-    private int chunkFor(Key key) {
+    private int chunkFor(TreePath key) {
         int low = 0;
         int high = chunks.length - 1;
         while (low < high) {

@@ -2,10 +2,10 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param lease the ID of the v3 lease, or 0 for none
  */
 public record TreeEntry(
-        Key key,
+        TreePath key,
         boolean isDirectory,
         String valuePreview,
         boolean lacksValue,
@@ -45,7 +45,7 @@ public record TreeEntry(
     }
 
     /** Creates an entry for a directory that is only known to exist. */
-    public static TreeEntry directory(Key key, long createRevision) {
+    public static TreeEntry directory(TreePath key, long createRevision) {
         return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
 

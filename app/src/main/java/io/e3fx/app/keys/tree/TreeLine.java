@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 
 /**
  * One visible line of the tree. Immutable.
@@ -21,7 +21,7 @@ public record TreeLine(TreeRow row, int depth, State state) {
     }
 
     /** The path of the key or directory. For a placeholder row, the directory that it belongs to. */
-    public Key key() {
+    public TreePath key() {
         return row.path();
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -52,10 +52,10 @@ public final class TreeLines {
      */
     private record Spot(Section section, Optional<TreeEntry> entry, Optional<Section> inner) {}
 
-    private final Key top;
+    private final TreePath top;
     private final Optional<Section> root;
 
-    private TreeLines(Key top, Optional<Section> root) {
+    private TreeLines(TreePath top, Optional<Section> root) {
 
         this.top = top;
         this.root = root;
@@ -63,7 +63,7 @@ public final class TreeLines {
 
     /** Returns a list with only the root line. */
     public static TreeLines none() {
-        return new TreeLines(Key.ROOT, Optional.empty());
+        return new TreeLines(TreePath.ROOT, Optional.empty());
     }
 
     /**
@@ -74,7 +74,10 @@ public final class TreeLines {
      * @param openIn returns a directory's expanded children, sorted
      */
     static TreeLines of(
-            Key top, boolean isTopOpen, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
+            TreePath top,
+            boolean isTopOpen,
+            Function<TreePath, Contents> contents,
+            Function<TreePath, Collection<TreePath>> openIn) {
         return new TreeLines(top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
     }
 
@@ -97,7 +100,7 @@ public final class TreeLines {
     }
 
     /** Returns the path at this index without building its line; absent for a placeholder. */
-    Optional<Key> keyAt(int index) {
+    Optional<TreePath> keyAt(int index) {
         return index == 0 ? Optional.of(top) : spot(index).entry().map(TreeEntry::key);
     }
 
@@ -126,11 +129,11 @@ public final class TreeLines {
             return 0;
         }
         boolean isPlaceholder = id.isPlaceholder();
-        Key path = id.key();
+        TreePath path = id.key();
         if (!path.isAtOrBelow(top)) {
             return -1;
         }
-        List<Key> directories = new ArrayList<>(path.ancestors());
+        List<TreePath> directories = new ArrayList<>(path.ancestors());
         directories.removeIf(above -> !above.isAtOrBelow(top));
         if (isPlaceholder) {
             directories.add(path);
@@ -140,7 +143,7 @@ public final class TreeLines {
         }
         Section section = root.get();
         int index = 1;
-        for (Key directory : directories.subList(1, directories.size())) {
+        for (TreePath directory : directories.subList(1, directories.size())) {
             int child = section.contents().children().indexOf(directory);
             int opened = child < 0 ? -1 : find(section, child);
             if (opened < 0) {
@@ -232,11 +235,14 @@ public final class TreeLines {
     }
 
     private static Section section(
-            Key directory, int depth, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
+            TreePath directory,
+            int depth,
+            Function<TreePath, Contents> contents,
+            Function<TreePath, Collection<TreePath>> openIn) {
         Contents own = contents.apply(directory);
         List<Opened> opened = new ArrayList<>();
         int inner = 0;
-        for (Key child : openIn.apply(directory)) {
+        for (TreePath child : openIn.apply(directory)) {
             int index = own.children().indexOf(child);
             if (index >= 0 && index < own.children().directoryCount()) {
                 Section section = section(child, depth + 1, contents, openIn);

@@ -2,11 +2,11 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyAccess.Lookup;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,28 +22,28 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** Reads directories into the {@link KeyTree}, and knows which are incomplete or outdated. Confined to the FX thread. */
 public final class TreeLoader {
-    private final Key top;
+    private final TreePath top;
     private final ObjectProperty<KeyTree> tree;
     private final Function<EtcdException, String> failureMessages;
-    private final Consumer<Key> onListed;
-    private final Consumer<Set<Key>> onChanged;
+    private final Consumer<TreePath> onListed;
+    private final Consumer<Set<TreePath>> onChanged;
     private final DirectoryLoads loads;
     private final Rereads rereads;
     /** The last row of each directory whose load failed or was cancelled. */
-    private final Map<Key, TreeRow> placeholders = new HashMap<>();
+    private final Map<TreePath, TreeRow> placeholders = new HashMap<>();
     /** The directories that have not been reloaded since the last gap in the watch. */
-    private final Set<Key> outdated = new HashSet<>();
+    private final Set<TreePath> outdated = new HashSet<>();
 
     private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
 
     TreeLoader(
-            Key top,
+            TreePath top,
             ObjectProperty<KeyTree> tree,
             Supplier<KeyAccess> source,
             Background background,
             Function<EtcdException, String> failureMessages,
-            Consumer<Key> onListed,
-            Consumer<Set<Key>> onChanged) {
+            Consumer<TreePath> onListed,
+            Consumer<Set<TreePath>> onChanged) {
         this.top = top;
         this.tree = tree;
         this.failureMessages = failureMessages;
@@ -78,7 +78,7 @@ public final class TreeLoader {
     }
 
     /** Loads a directory if necessary, without expanding it. */
-    public void ensureLoaded(Key directory) {
+    public void ensureLoaded(TreePath directory) {
         boolean isKnown = tree.get().directory(directory).isPresent()
                 || loads.progress(directory).isPresent();
         if (!isKnown) {
@@ -87,7 +87,7 @@ public final class TreeLoader {
     }
 
     /** Cancels loading a directory; returns false if it was not loading. */
-    public boolean cancel(Key directory) {
+    public boolean cancel(TreePath directory) {
         if (!loads.cancel(directory)) {
             return false;
         }
@@ -98,21 +98,21 @@ public final class TreeLoader {
         return true;
     }
 
-    public void reload(Key directory) {
+    public void reload(TreePath directory) {
         placeholders.remove(directory);
         loads.enqueueFirst(directory);
         changed(directory);
     }
 
     /** Loads a directory if necessary, but does not repeat a load that failed or was cancelled. */
-    void loadUnlessStopped(Key directory) {
+    void loadUnlessStopped(TreePath directory) {
         if (!placeholders.containsKey(directory)) {
             ensureLoaded(directory);
         }
     }
 
     void reloadAll() {
-        Set<Key> directories = new HashSet<>(placeholders.keySet());
+        Set<TreePath> directories = new HashSet<>(placeholders.keySet());
         directories.addAll(tree.get().loadedDirectories());
         directories.add(top);
         placeholders.clear();
@@ -151,7 +151,7 @@ public final class TreeLoader {
     }
 
     /** Why the directory's rows are incomplete; absent if it is fully loaded. */
-    public Optional<TreeRow> status(Key directory) {
+    public Optional<TreeRow> status(TreePath directory) {
         return Optional.ofNullable(placeholders.get(directory))
                 .or(() -> tree.get().directory(directory).isPresent()
                         ? Optional.empty()
@@ -159,7 +159,7 @@ public final class TreeLoader {
     }
 
     /** Returns the rows directly under the directory. */
-    TreeLines.Contents below(Key directory, ChangeMarks marks) {
+    TreeLines.Contents below(TreePath directory, ChangeMarks marks) {
         Children listed =
                 tree.get().listed(directory).map(KeyTree.Directory::children).orElse(Children.none());
         boolean isAddedSince = loads.progress(directory).isEmpty()
@@ -176,7 +176,7 @@ public final class TreeLoader {
     }
 
     /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */
-    private TreeRow unknown(Key directory) {
+    private TreeRow unknown(TreePath directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
         if (progress.isEmpty() && directory.equals(top)) {
             return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);
@@ -188,7 +188,7 @@ public final class TreeLoader {
     }
 
     /** Shows a partial listing, unless the directory already has a complete listing or at least as many rows. */
-    private void progressed(Key directory, Children firstRows) {
+    private void progressed(TreePath directory, Children firstRows) {
         int shown =
                 tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
         if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
@@ -198,12 +198,12 @@ public final class TreeLoader {
         changed(directory);
     }
 
-    private void show(Key directory, KeyTree.Directory listing) {
+    private void show(TreePath directory, KeyTree.Directory listing) {
         tree.set(tree.get().loaded(directory, listing, loads.retained(directory)));
         onListed.accept(directory);
     }
 
-    private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
+    private void loaded(TreePath directory, DirectoryLoads.Loaded loaded) {
         placeholders.remove(directory);
         outdated.remove(directory);
         Lookup lookup = loaded.lookup();
@@ -218,7 +218,7 @@ public final class TreeLoader {
         changed(directory, directory.parent());
     }
 
-    private void notLoaded(Key directory, EtcdException failure) {
+    private void notLoaded(TreePath directory, EtcdException failure) {
         placeholders.remove(directory);
         if (tree.get().directory(directory).isEmpty()) {
             placeholders.put(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
@@ -226,17 +226,17 @@ public final class TreeLoader {
         changed(directory, directory.parent());
     }
 
-    private void changed(Key... directories) {
+    private void changed(TreePath... directories) {
         onChanged.accept(Set.copyOf(List.of(directories)));
     }
 
-    private void update(Key key, Lookup lookup) {
+    private void update(TreePath key, Lookup lookup) {
         tree.set(lookup.node()
                 .map(node -> tree.get().reread(TreeEntry.of(node), lookup.revision()))
                 .orElseGet(() -> tree.get().missing(key, lookup.revision())));
     }
 
-    void reread(Key key, Lookup lookup) {
+    void reread(TreePath key, Lookup lookup) {
         KeyTree before = tree.get();
         update(key, lookup);
         if (!before.entry(key).equals(tree.get().entry(key))) {

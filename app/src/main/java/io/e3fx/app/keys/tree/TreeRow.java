@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /** The content of one line of the tree. Immutable. */
@@ -12,7 +12,7 @@ public sealed interface TreeRow {
     }
 
     /** The path of the key or directory. For a placeholder row, the directory that it belongs to. */
-    Key path();
+    TreePath path();
 
     /**
      * A key or directory.
@@ -22,7 +22,7 @@ public sealed interface TreeRow {
     record Node(TreeEntry entry, Optional<TreeRow> status) implements TreeRow {
 
         @Override
-        public Key path() {
+        public TreePath path() {
             return entry.key();
         }
     }
@@ -33,13 +33,13 @@ public sealed interface TreeRow {
      * @param children the number of children received so far
      * @param bytes the number of bytes received so far
      */
-    record Loading(Key path, int children, long bytes) implements TreeRow {}
+    record Loading(TreePath path, int children, long bytes) implements TreeRow {}
 
     /** A directory has nothing to show. */
-    record Nothing(Key path, Reason reason) implements TreeRow {}
+    record Nothing(TreePath path, Reason reason) implements TreeRow {}
 
     /** A directory could not be read. Activating the line retries. */
-    record Unreadable(Key path, String problem) implements TreeRow {}
+    record Unreadable(TreePath path, String problem) implements TreeRow {}
 
     /** Why nothing is shown. */
     enum Reason {

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +21,18 @@ public final class TreeSelection {
         EXTEND
     }
 
-    private final Key top;
+    private final TreePath top;
     private final boolean isFlat;
     private final Supplier<KeyTree> tree;
     private final Supplier<TreeLines> lines;
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
-    private final ReadOnlyObjectWrapper<Optional<Key>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<TreePath>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
     /** The selected search results; empty if the selection was made in the tree. */
-    private Map<Key, TreeEntry> found = Map.of();
+    private Map<TreePath, TreeEntry> found = Map.of();
 
-    TreeSelection(Key top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
+    TreeSelection(TreePath top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
         this.top = top;
         this.isFlat = isFlat;
         this.tree = tree;
@@ -40,10 +40,10 @@ public final class TreeSelection {
     }
 
     /**
-     * The selected paths that still exist, sorted. A path includes the keys below it, unless it is an {@linkplain Key#own
+     * The selected paths that still exist, sorted. A path includes the keys below it, unless it is an {@linkplain TreePath#own
      * own key}. Every v3 key that a search found is one, because the search may not have reached the keys below it.
      */
-    List<Key> targets() {
+    List<TreePath> targets() {
         if (found.isEmpty()) {
             return tree.get().present(selection.get().keys());
         }
@@ -57,24 +57,24 @@ public final class TreeSelection {
      * Whether the path is a selected search result that was read and found to be a key. Always false for a bookmark,
      * because bookmarks are listed without being read.
      */
-    public boolean isFoundKey(Key path) {
+    public boolean isFoundKey(TreePath path) {
         return found(path)
                 .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
                 .isPresent();
     }
 
-    Optional<TreeEntry> found(Key path) {
+    Optional<TreeEntry> found(TreePath path) {
         return Optional.ofNullable(found.get(path));
     }
 
     /** Selects search results without loading their directories, and shows one of them beside the tree. */
-    public void selectFound(List<TreeEntry> entries, Key shown) {
+    public void selectFound(List<TreeEntry> entries, TreePath shown) {
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
         selected.set(Optional.of(shown));
         selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0, false));
     }
 
-    ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
+    ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
 
@@ -83,7 +83,7 @@ public final class TreeSelection {
     }
 
     /** Selects only this path. */
-    void select(Optional<Key> key) {
+    void select(Optional<TreePath> key) {
         found = Map.of();
         selected.set(key);
         selection.set(key.map(Selection::only).orElse(Selection.none()));
@@ -116,7 +116,7 @@ public final class TreeSelection {
     }
 
     /** Moves the selection to a newly collapsed directory if the cursor was inside that directory. */
-    void closed(Key directory) {
+    void closed(TreePath directory) {
         boolean isCursorBelow = selection
                 .get()
                 .cursor()

@@ -18,8 +18,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.text.UndoableText;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
@@ -51,7 +51,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
-    private final Consumer<Key> openTab;
+    private final Consumer<TreePath> openTab;
     private final BorderPane pane = new BorderPane();
     private final VBox partNames = Nodes.column("pane-parts");
     private final Deck parts = new Deck(partNames, pane::setCenter);
@@ -59,12 +59,12 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     public static <M> Feature<M> feature(
             Function<M, ChangesViewModel> changes,
             Function<M, TasksViewModel> tasks,
-            Function<M, Consumer<Key>> openTab) {
+            Function<M, Consumer<TreePath>> openTab) {
         return Feature.live(
                 (page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of), openTab.apply(of)), UNDO, REDO);
     }
 
-    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks, Consumer<Key> openTab) {
+    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks, Consumer<TreePath> openTab) {
         this.openTab = openTab;
         this.page = page;
         this.tasks = tasks;
@@ -154,7 +154,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     @Override
-    public void open(Key path) {
+    public void open(TreePath path) {
         page.cluster().keys().reveal(path);
     }
 

@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.ui.Background;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal;
@@ -31,7 +31,7 @@ public final class ChangesViewModel {
     /** The confirmations and notifications of undo and redo. */
     public interface Prompts {
         /** Warns that the values to restore have lost their non-UTF-8 bytes, and proceeds only if the user confirms. */
-        void confirmLostBytes(List<Key> keys, Runnable proceed);
+        void confirmLostBytes(List<TreePath> keys, Runnable proceed);
 
         /** Confirms an undo or redo, or proceeds immediately if no confirmation is needed. */
         default void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
@@ -95,7 +95,7 @@ public final class ChangesViewModel {
     /**
      * Returns the activity of this app that changed the key at the given revision; absent for another client's change.
      */
-    public Optional<TaskLabel.Activity> ownActivity(Key key, long modRevision) {
+    public Optional<TaskLabel.Activity> ownActivity(TreePath key, long modRevision) {
         return own.activity(key, modRevision);
     }
 
@@ -119,7 +119,7 @@ public final class ChangesViewModel {
         if (isRunning) {
             return;
         }
-        List<Key> corrupt = UndoRun.corrupt(entry, direction);
+        List<TreePath> corrupt = UndoRun.corrupt(entry, direction);
         if (corrupt.isEmpty()) {
             start(entry, direction, prompts);
         } else {

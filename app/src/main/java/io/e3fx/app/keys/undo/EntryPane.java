@@ -9,10 +9,10 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
@@ -36,7 +36,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     public interface Actions {
         /** Reveals the key in the main window. */
-        void open(Key path);
+        void open(TreePath path);
 
         void copyValue(Bytes value);
 

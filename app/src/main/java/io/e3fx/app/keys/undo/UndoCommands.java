@@ -3,7 +3,7 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -55,7 +55,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
     }
 
     @Override
-    public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
+    public void confirmLostBytes(List<TreePath> corrupt, Runnable proceed) {
         page.form(Icon.WARNING, "changes.lost", corrupt.size())
                 .destructive()
                 .add(RequestDialog.paths(corrupt, page.context().texts()))

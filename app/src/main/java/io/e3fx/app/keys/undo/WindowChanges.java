@@ -2,7 +2,7 @@ package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.keys.editor.OwnChanges;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -10,7 +10,7 @@ import javafx.beans.value.ObservableValue;
 public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
 
     @Override
-    public Optional<String> changeSource(Key key, long modRevision) {
+    public Optional<String> changeSource(TreePath key, long modRevision) {
         return changes.ownActivity(key, modRevision).map(activity -> texts.get("activity." + activity + ".way"));
     }
 

@@ -6,9 +6,9 @@ import io.e3fx.app.session.connection.FirstChild;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */
@@ -54,7 +54,7 @@ public final class ApiSearch {
                 // would just show an empty prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
-                        && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
+                        && use(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
                 return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;

@@ -7,7 +7,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
@@ -16,6 +15,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,7 +34,7 @@ import javax.net.ssl.SSLContext;
  * @param start the directory whose keys are shown and watched
  * @param api selects the v2 or v3 keyspace
  * @param cautions the safeguards that apply to writes
- * @param separator the path separator for v3 keys, one of {@link Key#SEPARATORS}
+ * @param separator the path separator for v3 keys, one of {@link TreePath#SEPARATORS}
  * @param ssh carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
  */
 public record ConnectionSettings(
@@ -42,7 +42,7 @@ public record ConnectionSettings(
         Optional<Credentials> credentials,
         Optional<Tls> tls,
         AddressMap addresses,
-        Key start,
+        TreePath start,
         ApiVersion api,
         Set<WriteCaution> cautions,
         char separator,
@@ -82,7 +82,7 @@ public record ConnectionSettings(
             Optional<Credentials> credentials,
             Optional<Tls> tls,
             AddressMap addresses,
-            Key start,
+            TreePath start,
             ApiVersion api,
             Set<WriteCaution> cautions,
             char separator) {
@@ -102,7 +102,7 @@ public record ConnectionSettings(
     /** Creates a connection to the whole v2 keyspace. */
     public ConnectionSettings(
             List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
-        this(endpoints, credentials, tls, addresses, Key.ROOT, ApiVersion.V2, Set.of(), Key.SLASH);
+        this(endpoints, credentials, tls, addresses, TreePath.ROOT, ApiVersion.V2, Set.of(), TreePath.SLASH);
     }
 
     /** Creates a connection without credentials or TLS files. */
@@ -160,7 +160,7 @@ public record ConnectionSettings(
         return ssh.map(Tunnel.class::cast);
     }
 
-    public ConnectionSettings startingAt(Key directory) {
+    public ConnectionSettings startingAt(TreePath directory) {
         return new ConnectionSettings(
                 endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh, environment);
     }
@@ -173,7 +173,7 @@ public record ConnectionSettings(
     /** Returns a copy with another v3 separator and the root as its start directory. */
     public ConnectionSettings withSeparator(char other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh, environment);
+                endpoints, credentials, tls, addresses, TreePath.ROOT, api, cautions, other, ssh, environment);
     }
 
     /**
@@ -181,12 +181,12 @@ public record ConnectionSettings(
      * because the cluster rejects any read of its ancestors.
      */
     public ConnectionSettings as(Credentials login, Accounts accounts) {
-        Key directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
+        TreePath directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
         return new ConnectionSettings(
                 endpoints, Optional.of(login), tls, addresses, directory, api, cautions, separator, ssh, environment);
     }
 
-    private Key readable(String user, Accounts accounts) {
+    private TreePath readable(String user, Accounts accounts) {
         List<Role> roles = accounts.user(user).stream()
                 .flatMap(known -> known.roles().stream())
                 .flatMap(role -> accounts.role(role).stream())
@@ -200,7 +200,7 @@ public record ConnectionSettings(
                 .filter(prefix -> prefix.endsWith("/"))
                 .toList();
         boolean isFree = roles.isEmpty() || directories.contains("/") || directories.isEmpty();
-        return isFree ? start : Key.of(directories.getFirst().replaceFirst("/$", ""));
+        return isFree ? start : TreePath.of(directories.getFirst().replaceFirst("/$", ""));
     }
 
     public ConnectionSettings with(WriteCaution caution) {
@@ -212,21 +212,21 @@ public record ConnectionSettings(
 
     /** The start directory; in the v2 API always a path with slashes. */
     @Override
-    public Key start() {
+    public TreePath start() {
         return api == ApiVersion.V2 ? path(start.toString()) : start;
     }
 
     /** The separator of the names in keys; in the v2 API always a slash. */
     @Override
     public char separator() {
-        return api == ApiVersion.V2 ? Key.SLASH : separator;
+        return api == ApiVersion.V2 ? TreePath.SLASH : separator;
     }
 
     /** Parses a path that the user typed, dropping a trailing separator. */
-    public Key path(String typed) {
-        Key key = Key.parse(typed, separator());
+    public TreePath path(String typed) {
+        TreePath key = TreePath.parse(typed, separator());
         return api == ApiVersion.V2 && key.bytes().isText()
-                ? Key.of(("/" + key.bytes().text()).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
+                ? TreePath.of(("/" + key.bytes().text()).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
                 : key;
     }
 
@@ -238,7 +238,7 @@ public record ConnectionSettings(
     public String title() {
         String address = endpoints.getFirst().authority();
         String place =
-                start.isRoot() ? address : address + (start.bytes().indexOf(Key.SLASH, 0) == 0 ? "" : "/") + start;
+                start.isRoot() ? address : address + (start.bytes().indexOf(TreePath.SLASH, 0) == 0 ? "" : "/") + start;
         return credentials.map(login -> login.user() + "@" + place).orElse(place) + sshSuffix();
     }
 

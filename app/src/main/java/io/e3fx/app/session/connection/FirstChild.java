@@ -1,11 +1,11 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /** A listing that stops at the directory's first child. */
@@ -18,7 +18,8 @@ public final class FirstChild extends RuntimeException implements Listing {
         super("one is enough", null, false, false);
     }
 
-    public static Optional<KeyNode> of(ClusterClient client, Key directory) throws EtcdException, InterruptedException {
+    public static Optional<KeyNode> of(ClusterClient client, TreePath directory)
+            throws EtcdException, InterruptedException {
         FirstChild found = new FirstChild();
         try {
             if (client.keys().list(directory, found).node().isEmpty()) {

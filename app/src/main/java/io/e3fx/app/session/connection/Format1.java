@@ -1,7 +1,7 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.io.ByteArrayOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +15,7 @@ public final class Format1 {
     /** In a stored path, this mark follows each part that does not belong to the actual key. */
     private static final String MARK = "\u2060";
 
-    /** A variation selector at the start of a path selects one of {@link Key#SEPARATORS}. */
+    /** A variation selector at the start of a path selects one of {@link TreePath#SEPARATORS}. */
     private static final Pattern SEPARATOR = Pattern.compile("/([\uFE01-\uFE06])" + MARK);
 
     private static final char FIRST_SELECTOR = '\uFE00';
@@ -35,22 +35,22 @@ public final class Format1 {
     }
 
     /** The key of a stored path. */
-    public static Key key(String stored) {
+    public static TreePath key(String stored) {
         if (stored.equals("/")) {
-            return Key.ROOT;
+            return TreePath.ROOT;
         }
         boolean isOwn = stored.endsWith(")" + MARK);
         String path = isOwn ? stored.substring(0, Math.max(0, stored.lastIndexOf('/'))) : stored;
-        char separator = Key.SLASH;
+        char separator = TreePath.SLASH;
         Matcher selector = SEPARATOR.matcher(path);
         if (selector.lookingAt()) {
-            separator = Key.SEPARATORS.charAt(selector.group(1).charAt(0) - FIRST_SELECTOR);
+            separator = TreePath.SEPARATORS.charAt(selector.group(1).charAt(0) - FIRST_SELECTOR);
             path = "/" + path.substring(selector.end());
         }
         String text = path.replace("\u2205" + MARK, "")
                 .replaceFirst("^/" + MARK, "")
-                .replace(Key.SLASH, separator)
+                .replace(TreePath.SLASH, separator)
                 .replace("\u2215" + MARK, "/");
-        return new Key(value(text), separator, isOwn);
+        return new TreePath(value(text), separator, isOwn);
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.app.session.history;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.Optional;
 public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
 
     /** A key without its value. */
-    public record DeletedKey(Key key, long deletedRevision, int valueBytes, boolean hasLease) {
+    public record DeletedKey(TreePath key, long deletedRevision, int valueBytes, boolean hasLease) {
         /** The last revision at which the key existed. */
         public long lastRevision() {
             return deletedRevision - 1;

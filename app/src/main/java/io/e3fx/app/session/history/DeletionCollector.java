@@ -2,9 +2,9 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ final class DeletionCollector {
 
     private final int maxKeys;
     private final long maxKeyBytes;
-    private final NavigableMap<Long, NavigableMap<Key, DeletedKey>> deletions = new TreeMap<>();
-    private final Map<Key, DeletedKey> byKey = new HashMap<>();
+    private final NavigableMap<Long, NavigableMap<TreePath, DeletedKey>> deletions = new TreeMap<>();
+    private final Map<TreePath, DeletedKey> byKey = new HashMap<>();
     private long keyBytes;
 
     /** The revision of the newest deletion that was truncated, or 0. */

@@ -1,15 +1,15 @@
 package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyHistory.Coverage;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -90,7 +90,7 @@ public final class PastKeys {
      * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
      * the searched revisions.
      */
-    public Changes versions(Key key, long maxRevisions) throws EtcdException, InterruptedException {
+    public Changes versions(TreePath key, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();
         Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
             if (newest.changes.isEmpty()) {
@@ -112,7 +112,7 @@ public final class PastKeys {
     }
 
     /** The keys at or below a path that do not exist now, grouped by their last deletion. */
-    public Deletions deleted(Key path, long maxRevisions) throws EtcdException, InterruptedException {
+    public Deletions deleted(TreePath path, long maxRevisions) throws EtcdException, InterruptedException {
         DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
 
         Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
@@ -120,7 +120,7 @@ public final class PastKeys {
     }
 
     /** Throws {@link TooLargeException} as soon as there are more than {@code maxChanges}. */
-    public Log log(Key path, long maxRevisions, int maxChanges) throws EtcdException, InterruptedException {
+    public Log log(TreePath path, long maxRevisions, int maxChanges) throws EtcdException, InterruptedException {
         List<KeyChange> changes = new ArrayList<>();
         AtomicLong valueBytes = new AtomicLong();
         try {

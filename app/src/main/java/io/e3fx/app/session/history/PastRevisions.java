@@ -1,7 +1,7 @@
 package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
 
 /** The keys as they were at earlier revisions. Thread-safe. */
 public interface PastRevisions {

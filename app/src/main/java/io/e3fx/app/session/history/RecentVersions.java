@@ -3,7 +3,7 @@ package io.e3fx.app.session.history;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,12 +2,12 @@ package io.e3fx.app.session.members;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import java.util.Optional;
@@ -25,14 +25,14 @@ public interface MemberReads {
     record Replica(Optional<KeyNode> node, long storeRevision) {}
 
     /** Reads the key from the given member. Blocks. */
-    Replica read(Endpoint member, Key key) throws EtcdException, InterruptedException;
+    Replica read(Endpoint member, TreePath key) throws EtcdException, InterruptedException;
 
     /** Reads through the connections of this client. */
     static MemberReads of(ClusterClient client) {
         return (member, key) -> readFrom(client.via(member), key);
     }
 
-    private static Replica readFrom(ClusterClient member, Key key) throws EtcdException, InterruptedException {
+    private static Replica readFrom(ClusterClient member, TreePath key) throws EtcdException, InterruptedException {
         try {
             Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
                     ? v3.readSerializable(key)

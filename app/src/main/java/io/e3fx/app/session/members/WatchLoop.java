@@ -5,15 +5,15 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
 
     private final ClusterClient client;
-    private final Key directory;
+    private final TreePath directory;
     private final ClusterIdentity cluster;
     private final Semaphore restarts = new Semaphore(0);
     private final Consumer<? super WatchUpdate> sink;
@@ -65,7 +65,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
 
     public WatchLoop(
             ClusterClient client,
-            Key directory,
+            TreePath directory,
             ClusterIdentity cluster,
             Consumer<? super WatchUpdate> sink,
             Scheduler clock) {

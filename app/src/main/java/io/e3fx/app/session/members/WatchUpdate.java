@@ -1,8 +1,8 @@
 package io.e3fx.app.session.members;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
 import java.time.Instant;
 
 /** A notification from a cluster's watch. Updates arrive in order. Immutable. */

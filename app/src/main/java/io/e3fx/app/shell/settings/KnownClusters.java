@@ -3,7 +3,7 @@ package io.e3fx.app.shell.settings;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ public record KnownClusters(
      *
      * @param watched the paths for which the user is notified of changes by other clients
      */
-    public record Marks(List<Key> bookmarks, List<Key> watched) {
+    public record Marks(List<TreePath> bookmarks, List<TreePath> watched) {
 
         static final Marks NONE = new Marks(List.of(), List.of());
 

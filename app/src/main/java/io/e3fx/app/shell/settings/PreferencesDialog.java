@@ -5,7 +5,7 @@ import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class PreferencesDialog {
         List<Settings.Appearance> appearances = List.of(Settings.Appearance.values());
         List<Settings.Language> languages = List.of(Settings.Language.values());
         List<Character> separators =
-                Key.SEPARATORS.chars().mapToObj(each -> (char) each).toList();
+                TreePath.SEPARATORS.chars().mapToObj(each -> (char) each).toList();
         ComboBox<Integer> zoom = ui.choice("zoom", Theme.ZOOMS, value -> ui.text("percent", value));
         CheckBox keepRunning = ui.id("keep-running", ui.checkBox("keepRunning", false));
         keepRunning.selectedProperty().bindBidirectional(settingsStore.keepsClustersRunningProperty());

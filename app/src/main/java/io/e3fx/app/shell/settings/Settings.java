@@ -1,7 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.keys.browser.ColumnWidths;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /**
@@ -22,14 +22,15 @@ public record Settings(
      * The settings of the Preferences dialog.
      *
      * @param language takes effect on the next launch
-     * @param separator the separator of v3 keys for new connections and local clusters, one of {@link Key#SEPARATORS}
+     * @param separator the separator of v3 keys for new connections and local clusters, one of {@link TreePath#SEPARATORS}
      * @param keepsClustersRunning whether local clusters that the app starts keep running after it quits
      */
     public record Preferences(
             Appearance appearance, int zoomPercent, Language language, char separator, boolean keepsClustersRunning) {
 
         public static Preferences defaults() {
-            return new Preferences(Appearance.SYSTEM, Theme.DEFAULT_ZOOM_PERCENT, Language.SYSTEM, Key.SLASH, false);
+            return new Preferences(
+                    Appearance.SYSTEM, Theme.DEFAULT_ZOOM_PERCENT, Language.SYSTEM, TreePath.SLASH, false);
         }
     }
 

@@ -8,7 +8,7 @@ import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,11 +89,11 @@ final class SettingsJson {
                 .withoutNulls();
     }
 
-    private static List<JsonObject> keys(List<Key> keys) {
+    private static List<JsonObject> keys(List<TreePath> keys) {
         return keys.stream().map(SettingsJson::json).toList();
     }
 
-    private static JsonObject json(Key key) {
+    private static JsonObject json(TreePath key) {
         return JsonObject.EMPTY
                 .with("key", key.bytes())
                 .with("separator", key.separator())
@@ -101,7 +101,7 @@ final class SettingsJson {
     }
 
     /** Reads keys from both the format 2 field and the older format 1 field. */
-    private static List<Key> keys(JsonObject json, String name, String format1Name) {
+    private static List<TreePath> keys(JsonObject json, String name, String format1Name) {
         return Stream.concat(
                         json.objects(name).stream().map(SettingsJson::key),
                         json.texts(format1Name).stream()
@@ -110,12 +110,12 @@ final class SettingsJson {
                 .toList();
     }
 
-    private static Key key(JsonObject json) {
+    private static TreePath key(JsonObject json) {
         char separator = text(json, "separator").orElse("/").charAt(0);
-        return new Key(Bytes.parse(json.text("key")), separator, json.is("own"));
+        return new TreePath(Bytes.parse(json.text("key")), separator, json.is("own"));
     }
 
-    private static Optional<Key> shownKey(JsonObject json) {
+    private static Optional<TreePath> shownKey(JsonObject json) {
         return json.fields().containsKey("shownKey")
                 ? Optional.of(key(json.object("shownKey")))
                 : text(json, "shown").map(Format1::key);
@@ -158,7 +158,7 @@ final class SettingsJson {
                         .orElse(defaults.zoomPercent()),
                 text(json, "language").map(Settings.Language::valueOf).orElse(defaults.language()),
                 text(json, "separator")
-                        .filter(text -> text.length() == 1 && Key.SEPARATORS.contains(text))
+                        .filter(text -> text.length() == 1 && TreePath.SEPARATORS.contains(text))
                         .map(text -> text.charAt(0))
                         .orElse(defaults.separator()),
                 json.is("keepClustersRunning"));

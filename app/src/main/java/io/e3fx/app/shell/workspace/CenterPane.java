@@ -13,9 +13,9 @@ import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
@@ -122,7 +122,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     }
 
     private void show(EditState state) {
-        Optional<Key> path = state.path();
+        Optional<TreePath> path = state.path();
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
         int added =
@@ -137,7 +137,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         } else if (state.typed().isEmpty()
                 && (isDirectory
                         || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
-            directory.show(path.orElse(Key.ROOT));
+            directory.show(path.orElse(TreePath.ROOT));
             setCenter(directory);
             hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
         } else {

@@ -28,9 +28,9 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -234,7 +234,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
-    public boolean isOwn(Key key, long modRevision) {
+    public boolean isOwn(TreePath key, long modRevision) {
         return changes.ownActivity(key, modRevision).isPresent();
     }
 

@@ -12,7 +12,7 @@ import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -14,9 +14,9 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void open(Key path) {
+    public void open(TreePath path) {
         cluster.keys().reveal(path);
     }
 
@@ -77,12 +77,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void newKey(Key directory) {
+    public void newKey(TreePath directory) {
         create(NewNodeDialog.Kind.KEY, directory);
     }
 
     @Override
-    public void newDirectory(Key directory) {
+    public void newDirectory(TreePath directory) {
         create(NewNodeDialog.Kind.DIRECTORY, directory);
     }
 
@@ -92,7 +92,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void delete(Key directory) {
+    public void delete(TreePath directory) {
         cluster.editor()
                 .stateProperty()
                 .get()
@@ -112,7 +112,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void restore(Key path) {
+    public void restore(TreePath path) {
         history.ifPresent(commands -> commands.showDeleted(path));
     }
 
@@ -139,7 +139,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         });
     }
 
-    private void create(NewNodeDialog.Kind kind, Key directory) {
+    private void create(NewNodeDialog.Kind kind, TreePath directory) {
         if (!page.safeguard().mayWrite()) {
             return;
         }

@@ -11,7 +11,7 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.ListView;
@@ -206,7 +206,7 @@ final class TreeMenu {
     }
 
     private void open() {
-        Optional<Key> directory = selectedDirectory();
+        Optional<TreePath> directory = selectedDirectory();
         directory.ifPresent(model::open);
         if (directory.isEmpty()) {
             commands.run(AppCommand.FOCUS_EDITOR);
@@ -214,11 +214,11 @@ final class TreeMenu {
     }
 
     private void refresh() {
-        Key path = model.selectedProperty().get().orElse(Key.ROOT);
+        TreePath path = model.selectedProperty().get().orElse(TreePath.ROOT);
         model.loader().reload(model.isDirectory(path) ? path : path.parent());
     }
 
-    private Optional<Key> selectedDirectory() {
+    private Optional<TreePath> selectedDirectory() {
         return model.selectedProperty().get().filter(model::isDirectory);
     }
 

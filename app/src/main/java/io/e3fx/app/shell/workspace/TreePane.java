@@ -18,8 +18,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -151,12 +151,12 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     /** Marks the keys that have unsaved edits. */
-    void showDrafts(ObservableValue<Set<Key>> keys) {
+    void showDrafts(ObservableValue<Set<TreePath>> keys) {
         tree.bind(KeyTreeView.Flag.DRAFT, keys);
     }
 
     /** Marks the bookmarked and the watched keys and directories. */
-    void showMarks(ObservableValue<List<Key>> bookmarks, ObservableValue<List<Key>> watched) {
+    void showMarks(ObservableValue<List<TreePath>> bookmarks, ObservableValue<List<TreePath>> watched) {
         tree.bind(KeyTreeView.Flag.BOOKMARK, bookmarks);
         tree.bind(KeyTreeView.Flag.WATCHED, watched);
     }

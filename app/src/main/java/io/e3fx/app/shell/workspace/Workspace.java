@@ -33,7 +33,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -307,7 +307,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
         commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
-                    List<Key> keys = operations.selected();
+                    List<TreePath> keys = operations.selected();
                     host.onOtherCluster(this, other -> other.follow(new Link.Restore(cluster, keys)));
                 });
     }
@@ -380,14 +380,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
-        List<Key> keys = operations.selectedOrAll();
+        List<TreePath> keys = operations.selectedOrAll();
         Workspace other = host.showOtherApi();
         other.availability.forgetAlarms();
         other.operations.copyFrom(cluster, keys);
     }
 
     private void copyToCluster(PagesHost host) {
-        List<Key> keys = operations.selectedOrAll();
+        List<TreePath> keys = operations.selectedOrAll();
         host.onOtherCluster(this, other -> {
             other.panes.showKeys();
             other.operations.copyFrom(cluster, keys);

@@ -1,6 +1,6 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ public final class ValueChoices {
     static final int MAX_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
-    private final Map<Key, Format> formats = new LinkedHashMap<>();
+    private final Map<TreePath, Format> formats = new LinkedHashMap<>();
 
     /** Whether lines wrap at the edge of the pane. */
     public BooleanProperty wrapsProperty() {
@@ -23,12 +23,12 @@ public final class ValueChoices {
     }
 
     /** The format that the user selected for the key, if any. */
-    Optional<Format> format(Key key) {
+    Optional<Format> format(TreePath key) {
         return Optional.ofNullable(formats.get(key));
     }
 
     /** Sets the key's format; empty restores automatic detection. */
-    void selectFormat(Key key, Optional<Format> format) {
+    void selectFormat(TreePath key, Optional<Format> format) {
         formats.remove(key);
         format.ifPresent(selected -> formats.put(key, selected));
         if (formats.size() > MAX_KEYS) {

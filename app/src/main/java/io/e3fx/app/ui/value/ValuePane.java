@@ -6,7 +6,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Formats;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -73,12 +73,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
      *
      * @param key the value's key, under which the selected format is remembered
      */
-    public void show(Key key, Bytes value) {
+    public void show(TreePath key, Bytes value) {
         show(key, value, 0);
     }
 
     /** Shows a stored value. For a Kubernetes object, the mod revision is shown as its {@code resourceVersion}. */
-    public void show(Key key, Bytes value, long modRevision) {
+    public void show(TreePath key, Bytes value, long modRevision) {
         model.show(key, value, modRevision);
     }
 

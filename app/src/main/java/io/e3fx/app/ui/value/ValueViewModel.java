@@ -9,7 +9,7 @@ import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -44,7 +44,7 @@ final class ValueViewModel implements AutoCloseable {
     private final Latest analysing;
     private final Latest converting;
     private final Subscription typing;
-    private Key key = Key.ROOT;
+    private TreePath key = TreePath.ROOT;
     private long modRevision;
 
     /** The format that the last analysis detected. */
@@ -101,12 +101,12 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /** Shows a value whose revision is not known. */
-    void show(Key newKey, Bytes newValue) {
+    void show(TreePath newKey, Bytes newValue) {
         show(newKey, newValue, 0);
     }
 
     /** Shows a key's value. The display mode is retained if the key and the kind of value are unchanged. */
-    void show(Key newKey, Bytes newValue, long newModRevision) {
+    void show(TreePath newKey, Bytes newValue, long newModRevision) {
         boolean isSameRevision = newModRevision == modRevision;
         modRevision = newModRevision;
         boolean isSameKey = newKey.equals(key);

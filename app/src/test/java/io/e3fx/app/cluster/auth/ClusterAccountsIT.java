@@ -16,7 +16,6 @@ import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
@@ -26,6 +25,7 @@ import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +121,7 @@ class ClusterAccountsIT {
         assertThat(on.user("root")).contains(new User("root", List.of("root")));
 
         ConnectionSettings hers = access(api).as(ANN, on);
-        assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? Key.of("/app") : Key.ROOT);
+        assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? TreePath.of("/app") : TreePath.ROOT);
         Accounts own = accounts(hers).read();
         assertThat(own.isEnabled()).isTrue();
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);

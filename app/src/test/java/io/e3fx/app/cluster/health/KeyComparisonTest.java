@@ -12,9 +12,9 @@ import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ class KeyComparisonTest {
 
     private static Retries.Call<Replica> has(String value, long modRevision, long storeRevision) {
         KeyEntry node = new KeyEntry(
-                Key.of("/k"), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), modRevision, 1);
+                TreePath.of("/k"), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), modRevision, 1);
         return () -> new Replica(Optional.of(node), storeRevision);
     }
 

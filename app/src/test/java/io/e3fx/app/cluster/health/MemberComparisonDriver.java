@@ -4,9 +4,9 @@ import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class MemberComparisonDriver {
     private MemberComparisonDriver() {}
 
     /** Returns the members that could be read. */
-    public static List<Column> compare(MemberReads reads, ObservedCluster cluster, Key key, Scheduler clock) {
+    public static List<Column> compare(MemberReads reads, ObservedCluster cluster, TreePath key, Scheduler clock) {
         Queue<Runnable> work = new ArrayDeque<>();
         var model = new MemberComparisonViewModel(
                 reads, () -> cluster, new Background(work::add, new FxMailbox(clock, Runnable::run)));

@@ -7,7 +7,7 @@ import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,7 +44,7 @@ class ChildTableTest {
         stage.setScene(new Scene(table, 500, 280));
         stage.show();
         table.show(Children.of(Stream.concat(
-                        Stream.of(TreeEntry.directory(Key.of("/d/sub"), 3), TIMED),
+                        Stream.of(TreeEntry.directory(TreePath.of("/d/sub"), 3), TIMED),
                         IntStream.range(1, 100)
                                 .mapToObj(i -> TreeEntry.of(KeyNodes.key("/d/k%03d".formatted(i), "v", i))))
                 .toList()));
@@ -90,7 +90,7 @@ class ChildTableTest {
     }
 
     private static TreeEntry v3Directory(String key, long modRevision) {
-        return new TreeEntry(Key.of(key), true, "", false, Optional.empty(), 0, modRevision, 0);
+        return new TreeEntry(TreePath.of(key), true, "", false, Optional.empty(), 0, modRevision, 0);
     }
 
     @Test

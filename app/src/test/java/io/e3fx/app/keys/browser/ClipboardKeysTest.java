@@ -7,8 +7,8 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,28 +21,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FxExtension.class)
 class ClipboardKeysTest {
 
-    private static final TreeLine DIRECTORY = line(TreeEntry.directory(Key.of("/d"), 1), TreeLine.State.CLOSED);
+    private static final TreeLine DIRECTORY = line(TreeEntry.directory(TreePath.of("/d"), 1), TreeLine.State.CLOSED);
     private static final TreeLine KEY = line(TreeEntry.of(KeyNodes.key("/d/k", "v", 1)), TreeLine.State.LEAF);
-    private static final TreeLine ROOT = line(TreeEntry.directory(Key.ROOT, 1), TreeLine.State.OPEN);
+    private static final TreeLine ROOT = line(TreeEntry.directory(TreePath.ROOT, 1), TreeLine.State.OPEN);
 
     @Test
     void dropTargetsDirectoryOrParentOfKey() {
-        ClipboardKeys held = new ClipboardKeys(List.of(Key.of("/a"), Key.of("/b")), TreeDrops.Kind.MOVE);
-        assertThat(held.target(DIRECTORY)).contains(Key.of("/d"));
-        assertThat(held.target(KEY)).contains(Key.of("/d"));
-        assertThat(held.target(new TreeLine(new TreeRow.Loading(Key.of("/d"), 0, 0), 1, TreeLine.State.LEAF)))
-                .contains(Key.of("/d"));
+        ClipboardKeys held = new ClipboardKeys(List.of(TreePath.of("/a"), TreePath.of("/b")), TreeDrops.Kind.MOVE);
+        assertThat(held.target(DIRECTORY)).contains(TreePath.of("/d"));
+        assertThat(held.target(KEY)).contains(TreePath.of("/d"));
+        assertThat(held.target(new TreeLine(new TreeRow.Loading(TreePath.of("/d"), 0, 0), 1, TreeLine.State.LEAF)))
+                .contains(TreePath.of("/d"));
     }
 
     @Test
     void rejectsDropIntoItselfOrCurrentParent() {
-        assertThat(new ClipboardKeys(List.of(Key.of("/d")), TreeDrops.Kind.COPY).target(KEY))
+        assertThat(new ClipboardKeys(List.of(TreePath.of("/d")), TreeDrops.Kind.COPY).target(KEY))
                 .isEmpty();
-        assertThat(new ClipboardKeys(List.of(Key.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))
+        assertThat(new ClipboardKeys(List.of(TreePath.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))
                 .isEmpty();
-        assertThat(new ClipboardKeys(List.of(Key.of("/a")), TreeDrops.Kind.COPY).target(ROOT))
-                .contains(Key.ROOT);
-        assertThat(new ClipboardKeys(List.of(Key.ROOT), TreeDrops.Kind.COPY).target(DIRECTORY))
+        assertThat(new ClipboardKeys(List.of(TreePath.of("/a")), TreeDrops.Kind.COPY).target(ROOT))
+                .contains(TreePath.ROOT);
+        assertThat(new ClipboardKeys(List.of(TreePath.ROOT), TreeDrops.Kind.COPY).target(DIRECTORY))
                 .isEmpty();
     }
 
@@ -51,17 +51,17 @@ class ClipboardKeysTest {
         List<String> calls = new ArrayList<>();
         TreeDrops drops = new TreeDrops() {
             @Override
-            public void transfer(List<Key> keys, Key directory, Kind kind) {
+            public void transfer(List<TreePath> keys, TreePath directory, Kind kind) {
                 calls.add(kind + " " + keys + " " + directory);
             }
 
             @Override
-            public void files(List<Path> files, Key directory) {
+            public void files(List<Path> files, TreePath directory) {
                 calls.add("FILES " + files + " " + directory);
             }
 
             @Override
-            public void prepareFiles(List<Key> keys) {}
+            public void prepareFiles(List<TreePath> keys) {}
 
             @Override
             public boolean isPreparingFiles() {
@@ -69,7 +69,7 @@ class ClipboardKeysTest {
             }
 
             @Override
-            public List<Path> preparedFiles(List<Key> keys) {
+            public List<Path> preparedFiles(List<TreePath> keys) {
                 return List.of();
             }
 
@@ -80,7 +80,7 @@ class ClipboardKeysTest {
             public void releaseFiles(boolean areUnused) {}
         };
         TreeDrag drag = new TreeDrag(null, drops, Scheduler.SYSTEM, _ -> KEY, _ -> {}, _ -> {});
-        drag.setDragged(List.of(Key.of("/a")));
+        drag.setDragged(List.of(TreePath.of("/a")));
         assertThat(drag.drop(DIRECTORY, List.of(), TreeDrops.Kind.COPY)).isTrue();
         assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY))
                 .isTrue();

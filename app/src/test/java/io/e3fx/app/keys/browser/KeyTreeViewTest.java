@@ -15,7 +15,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class KeyTreeViewTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            Key.ROOT,
+            TreePath.ROOT,
             false,
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
@@ -59,7 +59,7 @@ class KeyTreeViewTest {
     void reloadKeepsOpenDirectoriesAndSelection(FxRobot robot) {
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "2");
-        robot.interact(() -> model.reveal(Key.of("/a/b/c")));
+        robot.interact(() -> model.reveal(TreePath.of("/a/b/c")));
         keys.put("/a/new", "3");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex()))));
         assertThat(lines()).containsExactly("/", "/a", "/a/b", "/a/b/c", "/a/d", "/a/new");
@@ -68,7 +68,7 @@ class KeyTreeViewTest {
 
     @Test
     void eventsAddAndRemoveLines(FxRobot robot) {
-        robot.interact(() -> model.open(Key.ROOT));
+        robot.interact(() -> model.open(TreePath.ROOT));
         robot.interact(() -> model.accept(List.of(
                 new WatchUpdate.Changed(keys.put("/a", "1")),
                 new WatchUpdate.Changed(keys.put("/d/x", "1")),
@@ -81,20 +81,20 @@ class KeyTreeViewTest {
     @Test
     void deletedKeyIsDeselected(FxRobot robot) {
         keys.put("/a", "1");
-        robot.interact(() -> model.reveal(Key.of("/a")));
+        robot.interact(() -> model.reveal(TreePath.of("/a")));
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a")))));
         assertThat(selected()).isEmpty();
-        robot.interact(() -> model.select(Optional.of(Key.ROOT)));
+        robot.interact(() -> model.select(Optional.of(TreePath.ROOT)));
         assertThat(selected().orElseThrow()).isEqualTo("/");
     }
 
     @Test
     void showsAndUpdatesDirectoryOfHundredThousandKeys(FxRobot robot) {
         keys.putMany(MANY, i -> "/big/k%06d".formatted(i), "v");
-        robot.interact(() -> model.open(Key.ROOT));
+        robot.interact(() -> model.open(TreePath.ROOT));
         long revision = keys.etcdIndex();
         Duration before = fxCpuTime();
-        robot.interact(() -> model.open(Key.of("/big")));
+        robot.interact(() -> model.open(TreePath.of("/big")));
         List<WatchUpdate> changes = IntStream.range(0, 1000)
                 .<WatchUpdate>mapToObj(
                         i -> new WatchUpdate.Changed(set(key("/big/n%06d".formatted(i), "v", revision + 1 + i))))

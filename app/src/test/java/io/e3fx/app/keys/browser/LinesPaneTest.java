@@ -11,7 +11,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ class LinesPaneTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            Key.ROOT,
+            TreePath.ROOT,
             false,
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
@@ -63,8 +63,8 @@ class LinesPaneTest {
         lines = view.control();
         stage.setScene(new Scene(view, 300, HEIGHT));
         stage.show();
-        model.open(Key.ROOT);
-        model.select(Optional.of(Key.ROOT));
+        model.open(TreePath.ROOT);
+        model.select(Optional.of(TreePath.ROOT));
         lines.requestFocus();
     }
 
@@ -103,9 +103,9 @@ class LinesPaneTest {
         List<String> before = shown();
         keys.put("/a", "1");
         keys.put("/b", "1");
-        robot.interact(() -> model.loader().reload(Key.ROOT));
+        robot.interact(() -> model.loader().reload(TreePath.ROOT));
         FxExtension.flush();
-        assertThat(lines.lines().get(1).key()).isEqualTo(Key.of("/a"));
+        assertThat(lines.lines().get(1).key()).isEqualTo(TreePath.of("/a"));
         assertThat(shown()).isEqualTo(before);
     }
 
@@ -145,7 +145,7 @@ class LinesPaneTest {
     @Test
     void exposesTreeToScreenReaders(FxRobot robot) {
         keys.put("/d/x", "1");
-        robot.interact(() -> model.loader().reload(Key.ROOT));
+        robot.interact(() -> model.loader().reload(TreePath.ROOT));
         robot.push(KeyCode.HOME).push(KeyCode.DOWN);
         assertThat(lines.getAccessibleRole()).isEqualTo(AccessibleRole.TREE_VIEW);
         assertThat(lines.queryAccessibleAttribute(AccessibleAttribute.ROW_COUNT))
@@ -156,12 +156,12 @@ class LinesPaneTest {
         assertThat(cell.getAccessibleRole()).isEqualTo(AccessibleRole.TREE_ITEM);
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.EXPANDED)).isEqualTo(false);
         robot.interact(() -> cell.executeAccessibleAction(AccessibleAction.EXPAND));
-        assertThat(model.isOpen(Key.of("/d"))).isTrue();
+        assertThat(model.isOpen(TreePath.of("/d"))).isTrue();
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.EXPANDED)).isEqualTo(true);
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.DISCLOSURE_LEVEL))
                 .isEqualTo(1);
         robot.interact(() -> cell.executeAccessibleAction(AccessibleAction.COLLAPSE));
-        assertThat(model.isOpen(Key.of("/d"))).isFalse();
+        assertThat(model.isOpen(TreePath.of("/d"))).isFalse();
     }
 
     /** The headless platform does not add modifier keys to mouse events. */
@@ -239,6 +239,6 @@ class LinesPaneTest {
     }
 
     private List<String> selected() {
-        return model.selectedKeys().stream().map(Key::toString).toList();
+        return model.selectedKeys().stream().map(TreePath::toString).toList();
     }
 }

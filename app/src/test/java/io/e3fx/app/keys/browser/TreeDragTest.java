@@ -10,7 +10,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class TreeDragTest implements TreeDrops {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            Key.ROOT,
+            TreePath.ROOT,
             false,
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
@@ -54,7 +54,7 @@ class TreeDragTest implements TreeDrops {
     @Start
     void start(Stage stage) {
         keys.put("/a", "1");
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         view = new KeyTreeView(model, Texts.load(), kit.clock());
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
@@ -119,14 +119,14 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Override
-    public void transfer(List<Key> dragged, Key directory, Kind kind) {}
+    public void transfer(List<TreePath> dragged, TreePath directory, Kind kind) {}
 
     @Override
-    public void files(List<Path> files, Key directory) {}
+    public void files(List<Path> files, TreePath directory) {}
 
     @Override
-    public void prepareFiles(List<Key> wanted) {
-        prepared.add(wanted.stream().map(Key::toString).toList());
+    public void prepareFiles(List<TreePath> wanted) {
+        prepared.add(wanted.stream().map(TreePath::toString).toList());
     }
 
     @Override
@@ -135,7 +135,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Override
-    public List<Path> preparedFiles(List<Key> wanted) {
+    public List<Path> preparedFiles(List<TreePath> wanted) {
         return List.of();
     }
 

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ class DraftFilesTest {
     @Test
     void persistsLease() throws IOException {
         KeyEntry leased = new KeyEntry(
-                Key.of("/a"),
+                TreePath.of("/a"),
                 Optional.of(Bytes.of("old")),
                 Optional.of(Instant.EPOCH),
                 Optional.empty(),

@@ -10,7 +10,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.V3Store;
@@ -61,7 +61,7 @@ class DetailsViewTest {
     void doesNotTruncateLargeRevision(FxRobot robot) {
         restoreAtRevision(9_876_543_209L);
         keys.put("/k", "v");
-        robot.interact(() -> model.select(Optional.of(Key.of("/k"))));
+        robot.interact(() -> model.select(Optional.of(TreePath.of("/k"))));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
@@ -70,7 +70,7 @@ class DetailsViewTest {
     @Test
     void showsWhitespaceInKey(FxRobot robot) {
         keys.put("/k ", "v");
-        robot.interact(() -> model.select(Optional.of(Key.of("/k "))));
+        robot.interact(() -> model.select(Optional.of(TreePath.of("/k "))));
         assertThat(robot.lookup("#exact-key").queryAs(Label.class).getText()).isEqualTo("\"/k \"");
     }
 

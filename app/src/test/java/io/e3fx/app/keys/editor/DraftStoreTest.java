@@ -10,7 +10,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +42,8 @@ class DraftStoreTest {
 
     private final Drafts.Listener listener = new Drafts.Listener() {
         @Override
-        public void restored(List<Key> drafts) {
-            restored.add(drafts.stream().map(Key::toString).toList());
+        public void restored(List<TreePath> drafts) {
+            restored.add(drafts.stream().map(TreePath::toString).toList());
         }
 
         @Override
@@ -61,12 +61,12 @@ class DraftStoreTest {
     void restoresDraftWhenClusterIsReopened() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
-        first.select(Optional.of(Key.of("/k")));
+        first.select(Optional.of(TreePath.of("/k")));
         first.edit();
         first.type(Bytes.of("mine"));
         EditorViewModel second = open("one");
         assertThat(restored.getLast()).isEqualTo(List.of("/k"));
-        second.select(Optional.of(Key.of("/k")));
+        second.select(Optional.of(TreePath.of("/k")));
         assertThat(second.stateProperty().get().typed()).contains(Bytes.of("mine"));
         open("another");
         assertThat(restored).as("of another cluster").hasSize(1);
@@ -76,12 +76,12 @@ class DraftStoreTest {
     void restoredDraftConflictsWithConcurrentChange() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
-        first.select(Optional.of(Key.of("/k")));
+        first.select(Optional.of(TreePath.of("/k")));
         first.edit();
         first.type(Bytes.of("mine"));
         keys.put("/k", "theirs");
         EditorViewModel second = open("one");
-        second.select(Optional.of(Key.of("/k")));
+        second.select(Optional.of(TreePath.of("/k")));
         assertThat(second.stateProperty().get())
                 .isInstanceOfSatisfying(
                         EditState.Editing.class,
@@ -92,7 +92,7 @@ class DraftStoreTest {
     void doesNotRestoreDraftAfterItWasSaved() {
         keys.put("/k", "old");
         EditorViewModel editor = open("one");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         editor.save();
@@ -110,7 +110,7 @@ class DraftStoreTest {
         assertThat(errors).isEmpty();
         type(editor, "/c", "3");
         type(editor, "/c", "34");
-        assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(Key.of("/c")))));
+        assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(TreePath.of("/c")))));
         open("one");
         assertThat(restored.getLast()).containsExactlyInAnyOrder("/a", "/b");
     }
@@ -134,14 +134,14 @@ class DraftStoreTest {
             type(editor, "/k" + number, "mine");
         }
         keys.put("/one more", "x");
-        editor.select(Optional.of(Key.of("/one more")));
+        editor.select(Optional.of(TreePath.of("/one more")));
         editor.edit();
         assertThat(editor.stateProperty().get())
                 .isEqualTo(new EditState.Viewing(
                         keys.node("/one more").orElseThrow(), EditState.ViewNote.TOO_MANY_DRAFTS));
-        editor.select(Optional.of(Key.of("/k7")));
+        editor.select(Optional.of(TreePath.of("/k7")));
         editor.save();
-        editor.select(Optional.of(Key.of("/one more")));
+        editor.select(Optional.of(TreePath.of("/one more")));
         editor.edit();
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Editing.class);
     }
@@ -166,7 +166,7 @@ class DraftStoreTest {
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = join(drafts);
         EditorViewModel second = join(drafts);
-        second.select(Optional.of(Key.of("/k")));
+        second.select(Optional.of(TreePath.of("/k")));
         second.edit();
         type(first, "/k", "mine");
         second.type(Bytes.of("other"));
@@ -178,7 +178,7 @@ class DraftStoreTest {
         assertThat(restored.getLast()).containsExactly("/b", "/k");
         first.revert();
         type(second, "/k", "other");
-        assertThat(second.draftKeys()).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/k"));
+        assertThat(second.draftKeys()).containsExactlyInAnyOrder(TreePath.of("/b"), TreePath.of("/k"));
     }
 
     @Test
@@ -191,11 +191,11 @@ class DraftStoreTest {
         type(first, "/k", "mine");
         page.unsubscribe();
         assertThat(restored).isEqualTo(List.of(List.of("/k")));
-        second.select(Optional.of(Key.of("/k")));
+        second.select(Optional.of(TreePath.of("/k")));
         second.type(Bytes.of("mine, longer"));
         other.unsubscribe();
         EditorViewModel third = join(drafts);
-        third.select(Optional.of(Key.of("/k")));
+        third.select(Optional.of(TreePath.of("/k")));
         assertThat(third.stateProperty().get().typed()).contains(Bytes.of("mine, longer"));
         third.save();
         open("one");
@@ -226,7 +226,7 @@ class DraftStoreTest {
         if (keys.node(key).isEmpty()) {
             keys.put(key, "old");
         }
-        editor.select(Optional.of(Key.of(key)));
+        editor.select(Optional.of(TreePath.of(key)));
         editor.edit();
         editor.type(Bytes.of(text));
     }

@@ -17,12 +17,12 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class EditStateTest {
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
     private final EditState viewing = EditState.initial()
-            .next(new Input.Selected(Optional.of(Key.of("/k"))))
+            .next(new Input.Selected(Optional.of(TreePath.of("/k"))))
             .next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
     private final EditState saving = typed.next(new Input.Save());
@@ -64,7 +64,7 @@ class EditStateTest {
     @Test
     void ignoresResponseForAnotherKey() {
         assertThat(viewing.next(new Input.Read(key("/other", "x", 9)))).isEqualTo(viewing);
-        assertThat(viewing.next(new Input.NotFound(Key.of("/other")))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.NotFound(TreePath.of("/other")))).isEqualTo(viewing);
     }
 
     @Test
@@ -117,14 +117,14 @@ class EditStateTest {
 
     @Test
     void conflictWithRemovalKeepsDraft() {
-        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotFound(Key.of("/k"))))
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotFound(TreePath.of("/k"))))
                 .isEqualTo(new Editing(
                         BASE, Bytes.of("mine"), new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
     }
 
     @Test
     void rereadsAfterConflictIfKeyWasDeletedDuringSave() {
-        EditState deleted = saving.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+        EditState deleted = saving.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
 
         assertThat(deleted.next(conflict(key("/k", "mine", 8))))
                 .isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
@@ -155,7 +155,7 @@ class EditStateTest {
         EditState resolving = saving.next(NO_RESPONSE);
         assertThat(resolving.next(new Input.Read(BASE)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
-        assertThat(resolving.next(new Input.NotRead(Key.of("/k"), PROBLEM)))
+        assertThat(resolving.next(new Input.NotRead(TreePath.of("/k"), PROBLEM)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
     }
 
@@ -180,19 +180,19 @@ class EditStateTest {
 
     @Test
     void concurrentRemovalKeepsDraft() {
-        EditState removed = typed.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+        EditState removed = typed.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
         assertThat(removed)
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
         assertThat(removed.next(new Input.Save())).isEqualTo(removed);
-        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
+        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED));
     }
 
     @Test
     void showsNewestValueWhileViewing() {
         assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
         assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
-        assertThat(viewing.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED)))
-                .isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
+        assertThat(viewing.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED)))
+                .isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED));
     }
 
     @Test
@@ -239,7 +239,7 @@ class EditStateTest {
     void warnsBeforeRecreatingKeyWithReplacementCharacters() {
         EditState removed = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
-                .next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+                .next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
         EditState warned = removed.next(new Input.Recreate());
         assertThat(warned)
                 .isEqualTo(new Editing(
@@ -252,7 +252,7 @@ class EditStateTest {
 
     @Test
     void showsRecreatedKey() {
-        assertThat(new EditState.Gone(Key.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
+        assertThat(new EditState.Gone(TreePath.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
                 .isEqualTo(new EditState.Viewing(NEWER));
     }
 
@@ -306,7 +306,7 @@ class EditStateTest {
         KeyEntry back = key("/k", "old", 9);
         assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(back), NONE));
-        assertThat(conflict.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED))
+        assertThat(conflict.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED))
                         .next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Removed(9, Removal.DELETED), NONE));
     }

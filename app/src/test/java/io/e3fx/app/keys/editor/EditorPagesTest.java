@@ -12,7 +12,7 @@ import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +34,9 @@ class EditorPagesTest {
         edit("/k", "mine");
         pages.toggleDraftChange();
         keys.put("/other", "x");
-        editor.select(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(TreePath.of("/other")));
         assertThat(page()).isInstanceOf(Page.Value.class);
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         assertThat(page()).isInstanceOf(Page.DraftChange.class);
         editor.save();
         assertThat(page()).isInstanceOf(Page.Value.class);
@@ -76,8 +76,8 @@ class EditorPagesTest {
         merge().choose(Resolution.BOTH);
         MergeViewModel before = merge();
         keys.put("/other", "x");
-        editor.select(Optional.of(Key.of("/other")));
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/other")));
+        editor.select(Optional.of(TreePath.of("/k")));
         assertThat(merge()).isSameAs(before);
     }
 
@@ -93,7 +93,7 @@ class EditorPagesTest {
         EditorViewModel next = new EditorViewModel(keys, background, kit.clock());
         try (EditorPages nextPages = new EditorPages(next, background)) {
             next.restore(List.of(storedDraft()));
-            next.select(Optional.of(Key.of("/k")));
+            next.select(Optional.of(TreePath.of("/k")));
             Page.Merging back = (Page.Merging) nextPages.pageProperty().get();
             MergeViewModel.State.Ready ready =
                     (MergeViewModel.State.Ready) back.merge().stateProperty().get();
@@ -106,7 +106,8 @@ class EditorPagesTest {
                     ((MergeViewModel.State.Ready) back.merge().stateProperty().get())
                             .text()
                             .text());
-            assertThat(next.draftsProperty().get().get(Key.of("/k")).merge()).isEmpty();
+            assertThat(next.draftsProperty().get().get(TreePath.of("/k")).merge())
+                    .isEmpty();
             next.save();
         }
         assertThat(keys.value("/k")).contains("by hand\n1 mine\n1 theirs\nb\nc\nd\n2 theirs\n");
@@ -146,13 +147,13 @@ class EditorPagesTest {
 
     private void edit(String key, String draft, String base) {
         keys.put(key, base);
-        editor.select(Optional.of(Key.of(key)));
+        editor.select(Optional.of(TreePath.of(key)));
         editor.edit();
         editor.type(Bytes.of(draft));
     }
 
     private Draft storedDraft() {
-        return editor.draftsProperty().get().get(Key.of("/k"));
+        return editor.draftsProperty().get().get(TreePath.of("/k"));
     }
 
     private String text() {

@@ -11,9 +11,9 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class EditorViewModelTest {
     void saveReplacesValue(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("new"));
         editor.save();
@@ -67,9 +67,9 @@ class EditorViewModelTest {
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
-        withKnownSize.select(Optional.of(Key.of("/large")));
+        withKnownSize.select(Optional.of(TreePath.of("/large")));
         assertThat(withKnownSize.stateProperty().get().shown()).contains(directory);
-        withKnownSize.select(Optional.of(Key.of("/k")));
+        withKnownSize.select(Optional.of(TreePath.of("/k")));
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 
@@ -78,7 +78,7 @@ class EditorViewModelTest {
     void doesNotOverwriteConcurrentChange(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         keys.put("/k", "theirs");
@@ -94,7 +94,7 @@ class EditorViewModelTest {
     void restoredDraftDoesNotOverwriteOtherValueWithSameRevision() {
         editor.restore(List.of(draftOfAnotherHistory()));
         keys.put("/k", "theirs");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
 
         editor.save();
 
@@ -110,7 +110,7 @@ class EditorViewModelTest {
         editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.revert();
 
         assertThat(editor.stateProperty().get()).isEqualTo(new EditState.Viewing(now));
@@ -126,7 +126,7 @@ class EditorViewModelTest {
     void readsKeyAfterSaveWithUnknownOutcome(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         keys.traffic()
@@ -150,13 +150,13 @@ class EditorViewModelTest {
     void restoresDraftWhenKeyIsReselected() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.select(Optional.of(Key.of("/other")));
-        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/other")));
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(TreePath.of("/k")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
             assertThat(editing.draft()).isEqualTo(Bytes.of("mine"));
             assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class);
@@ -167,12 +167,12 @@ class EditorViewModelTest {
     void warnsBeforeSavingValueThatLostNonUtf8Bytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("b\uFFFD"));
         editor.save();
         assertThat(keys.value("/k")).contains("a\uFFFD");
-        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(TreePath.of("/k")));
         editor.saveAnyway();
         assertThat(keys.value("/k")).contains("b\uFFFD");
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
@@ -182,7 +182,7 @@ class EditorViewModelTest {
     void saveAfterWarningIsStillGuarded() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("b\uFFFD"));
         editor.save();
@@ -196,7 +196,7 @@ class EditorViewModelTest {
     void warnsBeforeRecreatingKeyThatLostNonUtf8Bytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "old");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("\uFFFD"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
@@ -209,7 +209,7 @@ class EditorViewModelTest {
     @Test
     void recreatesDeletedKeyFromDraft() {
         keys.put("/k", "old");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
@@ -221,14 +221,14 @@ class EditorViewModelTest {
     void keyInOpenTabIsUpdatedByWatchAndShownWithoutReloading() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.select(Optional.of(Key.of("/k")));
-        editor.keepOpen(List.of(Key.of("/k"), Key.of("/other")));
-        editor.select(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(TreePath.of("/k")));
+        editor.keepOpen(List.of(TreePath.of("/k"), TreePath.of("/other")));
+        editor.select(Optional.of(TreePath.of("/other")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         assertThat(states)
                 .first()
                 .isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
@@ -239,26 +239,26 @@ class EditorViewModelTest {
         keys.put("/k", "old");
         keys.put("/d", "old");
         keys.put("/other", "x");
-        editor.keepOpen(List.of(Key.of("/k"), Key.of("/d"), Key.of("/other")));
-        editor.select(Optional.of(Key.of("/d")));
+        editor.keepOpen(List.of(TreePath.of("/k"), TreePath.of("/d"), TreePath.of("/other")));
+        editor.select(Optional.of(TreePath.of("/d")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.select(Optional.of(Key.of("/k")));
-        editor.select(Optional.of(Key.of("/other")));
-        editor.keepOpen(List.of(Key.of("/other")));
+        editor.select(Optional.of(TreePath.of("/k")));
+        editor.select(Optional.of(TreePath.of("/other")));
+        editor.keepOpen(List.of(TreePath.of("/other")));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.select(Optional.of(Key.of("/k")));
-        assertThat(states).first().isEqualTo(new EditState.Loading(Key.of("/k")));
-        editor.select(Optional.of(Key.of("/d")));
+        editor.select(Optional.of(TreePath.of("/k")));
+        assertThat(states).first().isEqualTo(new EditState.Loading(TreePath.of("/k")));
+        editor.select(Optional.of(TreePath.of("/d")));
         assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
     }
 
     @Test
     void saveAfterMergeIsGuardedByMergedRevision() {
         keys.put("/k", "a\nb\nc\n");
-        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine\nb\nc\n"));
         keys.put("/k", "a\nb\ntheirs\n");
@@ -300,7 +300,7 @@ class EditorViewModelTest {
         keys.deleteTree("/d");
         editor.save();
         assertThat(editing().note())
-                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.100", Key.of("/d"))));
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.100", TreePath.of("/d"))));
     }
 
     @Test
@@ -311,12 +311,12 @@ class EditorViewModelTest {
         keys.put("/k", "theirs");
         editor.recreate();
         assertThat(editing().note())
-                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", Key.of("/k"))));
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", TreePath.of("/k"))));
     }
 
     private void draft(String key) {
         keys.put(key, "old");
-        editor.select(Optional.of(Key.of(key)));
+        editor.select(Optional.of(TreePath.of(key)));
         editor.edit();
         editor.type(Bytes.of("mine"));
     }

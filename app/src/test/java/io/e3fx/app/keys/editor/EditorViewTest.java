@@ -12,9 +12,9 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -202,7 +202,7 @@ class EditorViewTest implements EditorActions {
         keys.use(ApiVersion.V2);
         keys.put("/d/k", "green");
         robot.interact(() -> {
-            model.select(Optional.of(Key.of("/d/k")));
+            model.select(Optional.of(TreePath.of("/d/k")));
             model.edit();
             model.type(Bytes.of("red"));
         });
@@ -226,7 +226,7 @@ class EditorViewTest implements EditorActions {
     private void edit(FxRobot robot, String base, String draft) {
         keys.put("/k", base);
         robot.interact(() -> {
-            model.select(Optional.of(Key.of("/k")));
+            model.select(Optional.of(TreePath.of("/k")));
             model.edit();
             model.type(Bytes.of(draft));
         });
@@ -246,7 +246,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Override
-    public void open(Key path) {}
+    public void open(TreePath path) {}
 
     @Override
     public void delete(KeyNode node) {}
@@ -260,5 +260,5 @@ class EditorViewTest implements EditorActions {
     }
 
     @Override
-    public void restore(Key path) {}
+    public void restore(TreePath path) {}
 }

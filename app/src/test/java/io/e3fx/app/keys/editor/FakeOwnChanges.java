@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
-    public Optional<String> changeSource(Key key, long modRevision) {
+    public Optional<String> changeSource(TreePath key, long modRevision) {
         return Optional.ofNullable(ways.get(modRevision));
     }
 

@@ -15,9 +15,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -166,7 +166,7 @@ class ValueBenchmark {
     }
 
     private void open(FxRobot robot, String key) throws Exception {
-        robot.interact(() -> model.select(Optional.of(Key.of(key))));
+        robot.interact(() -> model.select(Optional.of(TreePath.of(key))));
         await(() -> model.stateProperty().get() instanceof EditState.Viewing);
         StallMeter.settle();
     }
@@ -205,7 +205,7 @@ class ValueBenchmark {
 
     private static final class NoActions implements EditorActions {
         @Override
-        public void open(Key path) {}
+        public void open(TreePath path) {}
 
         @Override
         public void delete(KeyNode node) {}
@@ -219,6 +219,6 @@ class ValueBenchmark {
         }
 
         @Override
-        public void restore(Key path) {}
+        public void restore(TreePath path) {}
     }
 }

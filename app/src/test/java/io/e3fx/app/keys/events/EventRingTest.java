@@ -3,9 +3,9 @@ package io.e3fx.app.keys.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.KeyNodes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ class EventRingTest {
 
     private static final Instant NOW = Instant.EPOCH;
 
-    private final EventRing ring = new EventRing(Watch.subtree(Key.of("/app")));
+    private final EventRing ring = new EventRing(Watch.subtree(TreePath.of("/app")));
 
     @Test
     void deduplicatesHistoryAndLiveEventKeepingTimestamp() {
@@ -39,14 +39,14 @@ class EventRingTest {
 
     @Test
     void keyScopeExcludesDescendants() {
-        EventRing one = new EventRing(Watch.key(Key.of("/app")));
+        EventRing one = new EventRing(Watch.key(TreePath.of("/app")));
         assertThat(one.add(seen(set("/app", 1)))).isTrue();
         assertThat(one.add(seen(set("/app/a", 2)))).isFalse();
     }
 
     @Test
     void includesRemovalOfParentDirectory() {
-        EventRing deep = new EventRing(Watch.key(Key.of("/app/in/a")));
+        EventRing deep = new EventRing(Watch.key(TreePath.of("/app/in/a")));
         deep.add(seen(KeyNodes.removal("delete", "/app", true, 5)));
         assertThat(deep.newestFirst()).hasSize(1);
     }

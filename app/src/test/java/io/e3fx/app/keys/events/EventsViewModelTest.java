@@ -10,10 +10,10 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyHistory.Coverage;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,13 +59,13 @@ class EventsViewModelTest {
 
     @Test
     void newScopeReusesReceivedEventsIfHistoryIsUnavailable() {
-        EventsViewModel model = new EventsViewModel(Key.ROOT, Optional.empty(), background, kit.clock());
+        EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), background, kit.clock());
         model.watchedProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));
         Instant reloaded = kit.clock().instant();
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a/x", 4), changed("/b/x", 5)));
         kit.clock().advance(Duration.ofSeconds(10));
-        model.follow(Watch.subtree(Key.of("/a")));
+        model.follow(Watch.subtree(TreePath.of("/a")));
         assertThat(keys(model)).containsExactly("/a/x");
         assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Unavailable(reloaded));
     }
@@ -91,7 +91,7 @@ class EventsViewModelTest {
         model.searchFurther();
         model.accept(List.of(new WatchUpdate.Reload(8)));
         model.searchFurther();
-        model.follow(Watch.subtree(Key.of("/a")));
+        model.follow(Watch.subtree(TreePath.of("/a")));
         assertThat(limits).containsExactly(1_000L, 10_000L, 20_000L, 1_000L, 10_000L, 1_000L);
     }
 
@@ -102,13 +102,13 @@ class EventsViewModelTest {
             history.forEach(sink);
             return COVERAGE;
         });
-        return new EventsViewModel(Key.ROOT, Optional.of(past), background, kit.clock());
+        return new EventsViewModel(TreePath.ROOT, Optional.of(past), background, kit.clock());
     }
 
     private static List<String> keys(EventsViewModel model) {
         return model.stateProperty().get().events().stream()
                 .map(seen -> seen.event().node().key())
-                .map(Key::toString)
+                .map(TreePath::toString)
                 .toList();
     }
 

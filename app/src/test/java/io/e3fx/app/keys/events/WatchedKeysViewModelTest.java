@@ -8,8 +8,8 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.HashSet;
@@ -49,22 +49,22 @@ class WatchedKeysViewModelTest {
     @Test
     void reportsChangesOfMarkedKeysAndDirectories() {
         keys.use(ApiVersion.V2);
-        marked.toggle(Key.of("/key"));
-        marked.toggle(Key.of("/app"));
+        marked.toggle(TreePath.of("/key"));
+        marked.toggle(TreePath.of("/app"));
         accept(keys.put("/key", "1"), keys.put("/key2", "1"), keys.put("/app/in/it", "1"));
         assertThat(reported()).containsExactly("CREATED /app/in/it", "CREATED /key");
         accept(keys.put("/key", "2"), keys.deleteTree("/app"));
         assertThat(reported()).startsWith("DELETED /app", "CHANGED /key").hasSize(4);
         model.markAllSeen();
         assertThat(reported()).isEmpty();
-        marked.toggle(Key.of("/key"));
+        marked.toggle(TreePath.of("/key"));
         accept(keys.put("/key", "3"));
         assertThat(reported()).isEmpty();
     }
 
     @Test
     void omitsOwnChangesEvenWithLateResponse() {
-        marked.toggle(Key.of("/key"));
+        marked.toggle(TreePath.of("/key"));
         Event early = keys.put("/key", "1");
         own.add(early.node().modRevision());
         accept(early);
@@ -84,7 +84,7 @@ class WatchedKeysViewModelTest {
                 WatchedKeysViewModel.PAUSE,
                 new Background(_ -> {}, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock());
-        marked.toggle(Key.of("/key"));
+        marked.toggle(TreePath.of("/key"));
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
         patient.publish();
         assertThat(patient.unseenProperty().get()).isEmpty();
@@ -95,7 +95,7 @@ class WatchedKeysViewModelTest {
 
     @Test
     void limitsReportedChanges() {
-        marked.toggle(Key.of("/many"));
+        marked.toggle(TreePath.of("/many"));
         accept(IntStream.rangeClosed(0, EventRing.MAX_EVENTS)
                 .mapToObj(number -> keys.put("/many/" + number, ""))
                 .toArray(Event[]::new));

@@ -8,8 +8,8 @@ import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,6 +70,6 @@ class DeletedValuesTest {
     }
 
     private static DeletedKey deleted(String key, long revision, int valueBytes) {
-        return new DeletedKey(Key.of(key), revision, valueBytes, false);
+        return new DeletedKey(TreePath.of(key), revision, valueBytes, false);
     }
 }

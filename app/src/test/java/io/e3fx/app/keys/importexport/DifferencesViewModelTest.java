@@ -8,7 +8,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Planner;
@@ -30,7 +30,7 @@ class DifferencesViewModelTest {
     private void runComparison() {
         Planner planner = new Planner(here, OperationLimits.defaults(), kit.clock());
         model.compare(() -> planner.compareDirectory(
-                there, Transfer.Kind.IMPORT, new Transfer.Route(Key.ROOT, Key.ROOT), Planner.Scope.BOTH));
+                there, Transfer.Kind.IMPORT, new Transfer.Route(TreePath.ROOT, TreePath.ROOT), Planner.Scope.BOTH));
     }
 
     @Test

@@ -11,10 +11,10 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWalk;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
@@ -66,7 +66,7 @@ class ExportViewModelTest {
         keys.put("/app/port", "1");
         keys.mkdir("/app/empty");
         model.formatProperty().set(FileFormat.ENV);
-        model.read(List.of(Key.of("/app")));
+        model.read(List.of(TreePath.of("/app")));
         assertThat(ready().beginning()).isEqualTo("port=1\ndb_host=h\n");
         assertThat(ready().losses().names())
                 .isEqualTo(Map.of(
@@ -83,7 +83,7 @@ class ExportViewModelTest {
         keys.put("/app/a/x", "1");
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);
-        model.read(List.of(Key.of("/app/a"), Key.of("/app/b")));
+        model.read(List.of(TreePath.of("/app/a"), TreePath.of("/app/b")));
         assertThat(ready().beginning()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
         model.formatProperty().set(FileFormat.ETCDCTL);
         assertThat(ready().beginning()).as("/app/b in base64").contains("L2FwcC9i");
@@ -104,7 +104,7 @@ class ExportViewModelTest {
     }
 
     private void assertDefault(FileFormat format, int keyCount) {
-        model.read(List.of(Key.of("/app")));
+        model.read(List.of(TreePath.of("/app")));
         assertThat(model.formatProperty().get()).isEqualTo(format);
         assertThat(ready().keyCount()).isEqualTo(keyCount);
     }
@@ -113,7 +113,7 @@ class ExportViewModelTest {
     void doesNotOverwriteFolder() throws Exception {
         keys.put("/app/in/a", "1");
         model.formatProperty().set(FileFormat.FOLDER);
-        model.read(List.of(Key.ROOT));
+        model.read(List.of(TreePath.ROOT));
         Path folder = home.resolve("keys");
         assertThat(write(folder)).isEqualTo(new Written.Done(folder));
         assertThat(folder.resolve("app/in/a")).hasContent("1");
@@ -127,7 +127,7 @@ class ExportViewModelTest {
         List<State> states = new ArrayList<>();
         model.stateProperty().subscribe(state -> states.add(state));
         model.formatProperty().set(FileFormat.ENV);
-        model.read(List.of(Key.of("/app")));
+        model.read(List.of(TreePath.of("/app")));
         assertThat(ready().losses().count(Loss.RENAMED)).isEqualTo(count);
         assertThat(ready().losses().names().get(Loss.RENAMED)).hasSize(Losses.MAX_NAMES);
         Path file = home.resolve("app.env");
@@ -142,7 +142,7 @@ class ExportViewModelTest {
         keys.put("/app/a", "1");
         KeyAccess listingTwice = new UnsupportedKeys() {
             @Override
-            public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+            public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
                 var _ = keys.list(directory, listing);
                 return keys.list(directory, listing);
             }
@@ -154,14 +154,14 @@ class ExportViewModelTest {
         };
         ExportViewModel retried = model(listingTwice);
         retried.formatProperty().set(FileFormat.ENV);
-        retried.read(List.of(Key.of("/app")));
+        retried.read(List.of(TreePath.of("/app")));
         assertThat(retried.stateProperty().get())
                 .isEqualTo(new State.Ready(1, OptionalLong.empty(), Losses.NONE, "a=1\n"));
     }
 
     @Test
     void reportsMissingKey() {
-        model.read(List.of(Key.of("/none")));
+        model.read(List.of(TreePath.of("/none")));
         assertThat(model.stateProperty().get()).isInstanceOf(State.ReadFailed.class);
     }
 }

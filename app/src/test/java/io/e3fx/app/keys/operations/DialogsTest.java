@@ -15,8 +15,8 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
@@ -72,7 +72,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.KEY,
-                        new NewNodeDialog.Place(Key.ROOT, keys.access()),
+                        new NewNodeDialog.Place(TreePath.ROOT, keys.access()),
                         keys,
                         context,
                         _ -> {})
@@ -91,7 +91,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.IN_ORDER,
-                        new NewNodeDialog.Place(Key.of("/queue"), keys.access()),
+                        new NewNodeDialog.Place(TreePath.of("/queue"), keys.access()),
                         keys,
                         context,
                         key -> made.add(key.toString()))
@@ -144,7 +144,7 @@ class DialogsTest {
     @Test
     void importStartsNothingIfAllFilesAreSkipped(FxRobot robot, @TempDir Path folder) throws Exception {
         Path binary = Files.write(folder.resolve("logo.png"), new byte[] {(byte) 0xff, 0});
-        List<Plan> started = drop(robot, binary, Key.of("/d"));
+        List<Plan> started = drop(robot, binary, TreePath.of("/d"));
         Button action = robot.lookup("#dialog-action").queryButton();
         assertThat(action.getText()).isEqualTo("No changes");
         robot.clickOn(action);
@@ -154,7 +154,7 @@ class DialogsTest {
 
     @Test
     void acceptsFilesDroppedOnTheRoot(FxRobot robot, @TempDir Path folder) throws Exception {
-        List<Plan> started = drop(robot, Files.writeString(folder.resolve("a.json"), "{}"), Key.ROOT);
+        List<Plan> started = drop(robot, Files.writeString(folder.resolve("a.json"), "{}"), TreePath.ROOT);
         robot.lookup("#dialog-action").<Button>tryQuery().ifPresent(action -> robot.interact(action::fire));
         assertThat(started).extracting(Plan::keyCount).containsExactly(1);
     }
@@ -164,12 +164,12 @@ class DialogsTest {
         for (int i = 0; i <= OperationLimits.defaults().maxFiles(); i++) {
             Files.createFile(folder.resolve("f" + i));
         }
-        assertThat(drop(robot, folder, Key.of("/d"))).isEmpty();
+        assertThat(drop(robot, folder, TreePath.of("/d"))).isEmpty();
         assertThat(robot.lookup(texts.get("files.tooMany", 500)).tryQuery()).isPresent();
     }
 
     /** Returns the list that collects the started plans. */
-    private List<Plan> drop(FxRobot robot, Path file, Key directory) {
+    private List<Plan> drop(FxRobot robot, Path file, TreePath directory) {
         FileImportPlanner files = new FileImportPlanner(List.of(file), OperationLimits.defaults());
         Planner planner = new Planner(keys, OperationLimits.defaults(), kit.clock());
         List<Plan> started = new ArrayList<>();

@@ -6,7 +6,7 @@ import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DraggedFilesTest {
-    private static final List<Key> DRAGGED = List.of(Key.of("/secret"));
+    private static final List<TreePath> DRAGGED = List.of(TreePath.of("/secret"));
 
     @AutoClose
     private final TestKit kit = new TestKit();

@@ -14,16 +14,16 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.keyspace.plan.OnExisting;
@@ -89,7 +89,8 @@ abstract class OperationsIT {
         use(ApiVersion.V2);
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
-        while (!(keys.write(Write.put(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteOutcome.Applied)) {
+        while (!(keys.write(Write.put(TreePath.of("/started"), Bytes.of(""), Ttl.NONE))
+                instanceof WriteOutcome.Applied)) {
             assertThat(clock.instant()).as("the cluster accepts writes").isBefore(deadline);
             Thread.onSpinWait();
         }
@@ -109,8 +110,8 @@ abstract class OperationsIT {
     @BeforeEach
     void clear() {
         for (Session session : sessions.values()) {
-            session.keys().write(new Write.DeletePrefix(Key.of("/a")));
-            session.keys().write(new Write.DeletePrefix(Key.of("/b")));
+            session.keys().write(new Write.DeletePrefix(TreePath.of("/a")));
+            session.keys().write(new Write.DeletePrefix(TreePath.of("/b")));
         }
         use(ApiVersion.V2);
     }
@@ -121,12 +122,12 @@ abstract class OperationsIT {
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
         TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, _ -> false);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(TreePath.of("/a/d")));
         assertThat(other.get("/b/d/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));
         assertThat(other.get("/a/d/_hidden").value().value()).contains(Bytes.of("2"));
-        assertThat(keys.findInTree(Key.of("/a/d/k"))).isEmpty();
+        assertThat(keys.findInTree(TreePath.of("/a/d/k"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -142,7 +143,7 @@ abstract class OperationsIT {
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
+                .containsExactlyInAnyOrder(TreePath.of("/a/k"), TreePath.of("/b/l"));
         assertThat(read("/a/k").value()).contains(Bytes.of("theirs"));
         assertThat(read("/b/l").value()).contains(Bytes.of("newer"));
         assertThat(read("/a/l").value()).contains(Bytes.of("1"));
@@ -162,18 +163,18 @@ abstract class OperationsIT {
     @Test
     void refreshesTtlSilentlyAndRemovesIt() throws Exception {
         other.set("/a/k", "v", new Ttl.Seconds(100));
-        try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
+        try (var watch = other.stream(Watch.subtree(TreePath.of("/a")))) {
             KeyNode read = other.get("/a/k").value().entry();
             WriteOutcome refreshed = keys.write(
-                    new Write.SetTtl(Key.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
+                    new Write.SetTtl(TreePath.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
             assertThat(refreshed).isInstanceOf(WriteOutcome.Applied.class);
             KeyNode after = other.get("/a/k").value().entry();
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.SetTtl(
-                            Key.of("/a/k"), new Ttl.Seconds(5), Guard.modRevision(read.modRevision()))))
+                            TreePath.of("/a/k"), new Ttl.Seconds(5), Guard.modRevision(read.modRevision()))))
                     .isInstanceOf(WriteOutcome.Conflict.class);
-            keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
+            keys.save(TreePath.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
                     .isEmpty();
@@ -183,13 +184,13 @@ abstract class OperationsIT {
 
     @Test
     void setsRefreshesAndRemovesDirectoryTtl() throws Exception {
-        keys.write(new DirectoryWrite.Create(Key.of("/a"), Ttl.NONE));
-        keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
+        keys.write(new DirectoryWrite.Create(TreePath.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(TreePath.of("/a"), new Ttl.Seconds(100)));
         assertThat(other.get("/a").value().ttl()).isPresent();
-        assertThat(keys.write(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
+        assertThat(keys.write(new Write.SetTtl(TreePath.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(other.get("/a").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-        keys.write(new DirectoryWrite.Update(Key.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(TreePath.of("/a"), Ttl.NONE));
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
 
@@ -234,7 +235,7 @@ abstract class OperationsIT {
         assertThat(undone.reports.getFirst().failures())
                 .anySatisfy(failure -> assertThat(failure)
                         .isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-                            assertThat(changed.key()).isEqualTo(Key.of("/b/k"));
+                            assertThat(changed.key()).isEqualTo(TreePath.of("/b/k"));
                             assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
                         }));
         assertThat(values("/b")).containsOnlyKeys("/b/k");
@@ -306,8 +307,8 @@ abstract class OperationsIT {
         long shown = read("/a/k").modRevision();
         set("/a/k", "theirs");
 
-        assertThat(keys.save(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
-                .isEqualTo(new WriteOutcome.Conflict(Key.of("/a/k"), Optional.of(read("/a/k"))));
+        assertThat(keys.save(TreePath.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
+                .isEqualTo(new WriteOutcome.Conflict(TreePath.of("/a/k"), Optional.of(read("/a/k"))));
     }
 
     @ParameterizedTest
@@ -324,7 +325,7 @@ abstract class OperationsIT {
                     ? CuttableProxy.ProxyAction.DROP
                     : CuttableProxy.ProxyAction.FORWARD);
             proxy.dropResponseIf(() -> values("/a").containsValue("saved") && !wasLost.getAndSet(true));
-            KeyNode shown = cut.keys().findInTree(Key.of("/a/k")).orElseThrow();
+            KeyNode shown = cut.keys().findInTree(TreePath.of("/a/k")).orElseThrow();
 
             assertThat(cut.keys()
                             .withRetries(() -> false)
@@ -339,7 +340,7 @@ abstract class OperationsIT {
     }
 
     private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
-        List<Key> paths = List.of(Key.of("/a/k"), Key.of("/a/l"));
+        List<TreePath> paths = List.of(TreePath.of("/a/k"), TreePath.of("/a/l"));
         assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
                 .isEqualTo(new TaskReport(
                         2, 2, KeyTally.of(KeyTally.Effect.UPDATE, 2), List.of(), TaskReport.End.COMPLETE));
@@ -354,17 +355,18 @@ abstract class OperationsIT {
     }
 
     private void set(String key, String value, Ttl ttl) {
-        assertThat(keys.write(Write.put(Key.of(key), Bytes.of(value), ttl))).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(keys.write(Write.put(TreePath.of(key), Bytes.of(value), ttl)))
+                .isInstanceOf(WriteOutcome.Applied.class);
     }
 
     private KeyNode read(String key) {
-        return assertDoesNotThrow(() -> keys.findInTree(Key.of(key))).orElseThrow();
+        return assertDoesNotThrow(() -> keys.findInTree(TreePath.of(key))).orElseThrow();
     }
 
     private Map<String, String> values(String... directories) {
         Map<String, String> values = new TreeMap<>();
         for (String directory : directories) {
-            Key path = Key.of(directory);
+            TreePath path = TreePath.of(directory);
             if (assertDoesNotThrow(() -> keys.findInTree(path)).isPresent()) {
                 assertDoesNotThrow(() -> keys.subtree(path, LIMITS.planned(), _ -> {}))
                         .keys()
@@ -379,7 +381,7 @@ abstract class OperationsIT {
         private final List<TaskReport> reports = new ArrayList<>();
 
         @Override
-        public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
+        public void confirmLostBytes(List<TreePath> corrupt, Runnable proceed) {
             throw new AssertionError("no value is damaged");
         }
 
@@ -405,7 +407,7 @@ abstract class OperationsIT {
 
     private Plan plan(Kind kind) {
         return assertDoesNotThrow(
-                () -> new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, Key.of("/a"), Key.of("/b"))));
+                () -> new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of("/a"), TreePath.of("/b"))));
     }
 
     private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ class OutgoingFilesTest {
 
     private List<Path> write(String... paths) throws Exception {
         Optional<OutgoingFiles> files =
-                OutgoingFiles.read(cluster, Stream.of(paths).map(Key::of).toList(), folder);
+                OutgoingFiles.read(cluster, Stream.of(paths).map(TreePath::of).toList(), folder);
         if (files.isPresent()) {
             files.get().write();
         }

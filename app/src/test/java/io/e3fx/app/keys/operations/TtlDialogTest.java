@@ -10,9 +10,9 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.TtlRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class TtlDialogTest {
         stage.show();
         TtlDialog.show(
                 stage,
-                List.of(Key.of("/a"), Key.of("/b")),
+                List.of(TreePath.of("/a"), TreePath.of("/b")),
                 true,
                 true,
                 context.texts(),

@@ -9,8 +9,8 @@ import io.e3fx.app.keys.operations.WriteForm.Method;
 import io.e3fx.app.keys.operations.WriteForm.Parsed;
 import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.v2.KeyRequests;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -54,14 +54,15 @@ class WriteFormTest {
 
     private static String curl(
             Method method, String ttl, String prevIndex, String prevValue, PrevExist prevExist, Flag... flags) {
-        Parsed reading =
-                new WriteForm(method, Key.of("/k"), "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags)).read();
+        Parsed reading = new WriteForm(
+                        method, TreePath.of("/k"), "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags))
+                .read();
         return TEXT.curl(KeyRequests.of(((Parsed.Ready) reading).write()));
     }
 
     private static Fault fault(String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
         Parsed reading =
-                new WriteForm(Method.PUT, Key.of(key), "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
+                new WriteForm(Method.PUT, TreePath.of(key), "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
         return ((Parsed.Invalid) reading).fault();
     }
 }

@@ -12,10 +12,10 @@ import io.e3fx.app.keys.search.SearchInput.Size;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,21 +33,22 @@ class QueryTest {
 
     private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
         return value.isEmpty()
-                ? new DirectoryNode(Key.of(key), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1)
-                : new KeyEntry(Key.of(key), value.map(Bytes::of), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
+                ? new DirectoryNode(TreePath.of(key), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1)
+                : new KeyEntry(
+                        TreePath.of(key), value.map(Bytes::of), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
     }
 
     private static Query words(String words, Place place) {
-        return new SearchInput(Key.ROOT, words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
+        return new SearchInput(TreePath.ROOT, words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
     }
 
     private static Query expression(String words, Place place) {
-        return new SearchInput(Key.ROOT, words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
+        return new SearchInput(TreePath.ROOT, words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
     }
 
     private static Query choices(Lifetime lifetime, Size size, Change change) {
         Choices choices = new Choices(lifetime, size, change);
-        return new SearchInput(Key.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
+        return new SearchInput(TreePath.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
     }
 
     private static Optional<String> excerpt(Query query, KeyNode node) {
@@ -114,7 +115,7 @@ class QueryTest {
     @Test
     void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
         KeyEntry secret = new KeyEntry(
-                Key.of("/s"), Optional.of(Samples.secret("hunter2")), Optional.empty(), Optional.empty(), 7, 1);
+                TreePath.of("/s"), Optional.of(Samples.secret("hunter2")), Optional.empty(), Optional.empty(), 7, 1);
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
         assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();

@@ -16,9 +16,9 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -65,7 +65,8 @@ class SearchViewModelTest {
     }
 
     private static SearchInput form(String directory, String words) {
-        return new SearchInput(Key.of(directory), words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
+        return new SearchInput(
+                TreePath.of(directory), words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
     }
 
     private boolean hasEnded() {
@@ -103,7 +104,7 @@ class SearchViewModelTest {
     }
 
     private static SearchInput names(String words) {
-        return new SearchInput(Key.ROOT, words, Case.IGNORED, Kind.WORDS, Place.NAMES, Choices.ANY);
+        return new SearchInput(TreePath.ROOT, words, Case.IGNORED, Kind.WORDS, Place.NAMES, Choices.ANY);
     }
 
     private List<String> type(String words) {
@@ -224,10 +225,10 @@ class SearchViewModelTest {
     @Test
     void rereadsOnlyTheNamesThatExceedTheCache() throws Exception {
         keys.putMany(600, number -> "/k" + (1_000 + number), "");
-        NameCache cache = new NameCache(keys, Key.ROOT, '/', 10_000);
+        NameCache cache = new NameCache(keys, TreePath.ROOT, '/', 10_000);
         var _ = cache.scan(_ -> {});
         AtomicInteger reads = countReads();
-        List<Key> names = new ArrayList<>();
+        List<TreePath> names = new ArrayList<>();
         var _ = cache.scan(entry -> names.add(entry.key()));
         assertThat(names).hasSize(600).doesNotHaveDuplicates();
         assertThat(reads).hasValue(1);
@@ -239,7 +240,7 @@ class SearchViewModelTest {
         type("a");
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(Key.of("/a"), Key.of("/a").own());
+                .containsExactly(TreePath.of("/a"), TreePath.of("/a").own());
     }
 
     @Test
@@ -248,11 +249,11 @@ class SearchViewModelTest {
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
         Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
-        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
+        search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         deliverHits();
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(Key.of("/app").own());
+                .containsExactly(TreePath.of("/app").own());
 
         // The cache reports the changed key first.
         watch(keys.put("/app/a", "new"));
@@ -260,7 +261,7 @@ class SearchViewModelTest {
         deliverHits();
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(Key.of("/app").own(), Key.of("/app/a"));
+                .containsExactly(TreePath.of("/app").own(), TreePath.of("/app/a"));
     }
 
     @Test
@@ -270,7 +271,7 @@ class SearchViewModelTest {
         watch(keys.put("/app/x", ""));
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(Key.of("/app").own());
+                .containsExactly(TreePath.of("/app").own());
     }
 
     @Test
@@ -289,7 +290,7 @@ class SearchViewModelTest {
         keys.put("/soon", "", Duration.ofMinutes(1));
         keys.put("/tomorrow", "", Duration.ofDays(1));
         Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY);
-        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, hour));
+        search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, hour));
         deliverHits();
         assertThat(found()).containsExactly("/soon");
         watch(keys.expire("/soon"));
@@ -312,7 +313,7 @@ class SearchViewModelTest {
         keys.put("/new", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
-        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
+        search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         deliverHits();
         assertThat(hasEnded()).isTrue();
         assertThat(found()).containsExactly("/new");
@@ -357,7 +358,7 @@ class SearchViewModelTest {
 
     @Test
     void reportsInvalidExpression() {
-        search(new SearchInput(Key.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
+        search(new SearchInput(TreePath.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
         assertThat(model.state()).isInstanceOf(State.InvalidPattern.class);
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.tabs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tabs.KeyTabs.Tab;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,79 +14,81 @@ import org.junit.jupiter.api.Test;
 
 class KeyTabsTest {
 
-    private Set<Key> drafts = Set.of();
+    private Set<TreePath> drafts = Set.of();
     private final KeyTabsViewModel model = new KeyTabsViewModel(() -> drafts);
 
     @Test
     void reusesPreviewTab() {
-        model.show(Key.of("/a"));
-        model.show(Key.of("/b"));
+        model.show(TreePath.of("/a"));
+        model.show(TreePath.of("/b"));
         assertThat(tabs()).isEqualTo(List.of("/b*"));
         assertThat(shown()).contains("/b");
     }
 
     @Test
     void opensPreviewBesidePinnedTab() {
-        model.open(Key.of("/a"));
-        model.open(Key.of("/b"));
-        model.show(Key.of("/a"));
-        model.show(Key.of("/c"));
+        model.open(TreePath.of("/a"));
+        model.open(TreePath.of("/b"));
+        model.show(TreePath.of("/a"));
+        model.show(TreePath.of("/c"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/c*", "/b"));
     }
 
     @Test
     void persistsMostRecentlyShownPinnedTabs() {
-        IntStream.range(0, OpenTabs.MAX_TABS + 1).forEach(n -> model.open(Key.of("/" + n)));
-        model.show(Key.of("/0"));
+        IntStream.range(0, OpenTabs.MAX_TABS + 1).forEach(n -> model.open(TreePath.of("/" + n)));
+        model.show(TreePath.of("/0"));
         OpenTabs staying = model.tabsProperty().get().pinnedTabs();
         assertThat(staying.paths())
                 .hasSize(OpenTabs.MAX_TABS)
-                .contains(Key.of("/0"))
-                .doesNotContain(Key.of("/1"));
-        assertThat(staying.shown()).contains(Key.of("/0"));
+                .contains(TreePath.of("/0"))
+                .doesNotContain(TreePath.of("/1"));
+        assertThat(staying.shown()).contains(TreePath.of("/0"));
     }
 
     @Test
     void restoresTabsOnlyUpToLimit() {
-        IntStream.range(0, KeyTabs.MAX_TABS - 1).forEach(n -> model.open(Key.of("/" + n)));
-        model.reopen(new OpenTabs(List.of(Key.of("/x"), Key.of("/y")), Optional.of(Key.of("/y"))), Key.ROOT);
-        assertThat(model.paths()).hasSize(KeyTabs.MAX_TABS).startsWith(Key.of("/x"), Key.of("/0"));
+        IntStream.range(0, KeyTabs.MAX_TABS - 1).forEach(n -> model.open(TreePath.of("/" + n)));
+        model.reopen(
+                new OpenTabs(List.of(TreePath.of("/x"), TreePath.of("/y")), Optional.of(TreePath.of("/y"))),
+                TreePath.ROOT);
+        assertThat(model.paths()).hasSize(KeyTabs.MAX_TABS).startsWith(TreePath.of("/x"), TreePath.of("/0"));
         assertThat(shown()).contains("/" + (KeyTabs.MAX_TABS - 2));
     }
 
     @Test
     void opensOneTabPerKey() {
-        model.open(Key.of("/a"));
-        model.show(Key.of("/b"));
-        model.show(Key.of("/a"));
-        model.open(Key.of("/a"));
+        model.open(TreePath.of("/a"));
+        model.show(TreePath.of("/b"));
+        model.show(TreePath.of("/a"));
+        model.open(TreePath.of("/a"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/b*"));
         assertThat(shown()).contains("/a");
     }
 
     @Test
     void pinsTabOfKeyWithDraft() {
-        drafts = Set.of(Key.of("/a"));
-        model.show(Key.of("/a"));
-        model.show(Key.of("/b"));
+        drafts = Set.of(TreePath.of("/a"));
+        model.show(TreePath.of("/a"));
+        model.show(TreePath.of("/b"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/b*"));
     }
 
     @Test
     void closingActiveTabShowsPreviouslyActiveTab() {
-        List.of("/a", "/b", "/c", "/a", "/c").forEach(path -> model.open(Key.of(path)));
-        model.close(Key.of("/c")::equals);
+        List.of("/a", "/b", "/c", "/a", "/c").forEach(path -> model.open(TreePath.of(path)));
+        model.close(TreePath.of("/c")::equals);
         assertThat(shown()).contains("/a");
-        model.close(Key.of("/b")::equals);
+        model.close(TreePath.of("/b")::equals);
         assertThat(shown()).as("another one was closed").contains("/a");
-        model.close(Key.of("/a")::equals);
+        model.close(TreePath.of("/a")::equals);
         assertThat(shown()).isEmpty();
     }
 
     @Test
     void closesOtherTabsAndAllTabs() {
-        List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
-        model.close(path -> !path.equals(Key.of("/b")));
+        List.of("/a", "/b", "/c").forEach(path -> model.open(TreePath.of(path)));
+        model.close(path -> !path.equals(TreePath.of("/b")));
         assertThat(tabs()).isEqualTo(List.of("/b"));
         assertThat(shown()).contains("/b");
         model.close(_ -> true);
@@ -95,7 +97,7 @@ class KeyTabsTest {
 
     @Test
     void nextAndPreviousWrapAround() {
-        List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
+        List.of("/a", "/b", "/c").forEach(path -> model.open(TreePath.of(path)));
         model.next();
         assertThat(shown()).contains("/a");
         model.previous();
@@ -106,34 +108,34 @@ class KeyTabsTest {
 
     @Test
     void evictsLeastRecentlyShownTabWithoutDraft() {
-        drafts = Set.of(Key.of("/0"));
-        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(Key.of("/" + number)));
-        model.show(Key.of("/1"));
+        drafts = Set.of(TreePath.of("/0"));
+        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(TreePath.of("/" + number)));
+        model.show(TreePath.of("/1"));
         assertThat(model.paths()).hasSize(KeyTabs.MAX_TABS);
-        model.open(Key.of("/one more"));
+        model.open(TreePath.of("/one more"));
         assertThat(model.paths())
                 .hasSize(KeyTabs.MAX_TABS)
-                .contains(Key.of("/0"), Key.of("/1"), Key.of("/one more"))
-                .doesNotContain(Key.of("/2"));
+                .contains(TreePath.of("/0"), TreePath.of("/1"), TreePath.of("/one more"))
+                .doesNotContain(TreePath.of("/2"));
     }
 
     @Test
     void evictsOldestTabIfAllHaveDrafts() {
         drafts = IntStream.range(0, KeyTabs.MAX_TABS)
                 .mapToObj(number -> "/" + number)
-                .map(Key::of)
+                .map(TreePath::of)
                 .collect(Collectors.toSet());
-        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(Key.of("/" + number)));
-        model.show(Key.of("/one more"));
+        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(TreePath.of("/" + number)));
+        model.show(TreePath.of("/one more"));
         assertThat(model.paths())
                 .hasSize(KeyTabs.MAX_TABS)
-                .contains(Key.of("/one more"))
-                .doesNotContain(Key.of("/0"));
+                .contains(TreePath.of("/one more"))
+                .doesNotContain(TreePath.of("/0"));
     }
 
     @Test
     void titlesUseShortestUniquePathSuffix() {
-        List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(path -> model.open(Key.of(path)));
+        List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(path -> model.open(TreePath.of(path)));
         assertThat(model.tabsProperty().get().titles().entrySet().stream()
                         .collect(Collectors.toMap(title -> title.getKey().toString(), Map.Entry::getValue)))
                 .isEqualTo(Map.of(
@@ -152,6 +154,6 @@ class KeyTabsTest {
     }
 
     private Optional<String> shown() {
-        return model.tabsProperty().get().shown().map(Key::toString);
+        return model.tabsProperty().get().shown().map(TreePath::toString);
     }
 }

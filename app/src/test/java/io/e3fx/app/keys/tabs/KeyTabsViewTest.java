@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class KeyTabsViewTest implements KeyTabsView.Host {
 
-    private final SimpleObjectProperty<Set<Key>> drafts = new SimpleObjectProperty<>(Set.of());
+    private final SimpleObjectProperty<Set<TreePath>> drafts = new SimpleObjectProperty<>(Set.of());
     private final KeyTabsViewModel model = new KeyTabsViewModel(drafts::get);
     private final List<String> copied = new ArrayList<>();
     private KeyTabsView view;
@@ -43,8 +43,8 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Test
     void mouseSelectsPinsAndClosesTabs(FxRobot robot) {
         robot.interact(() -> {
-            model.open(Key.of("/a/one"));
-            model.show(Key.of("/a/two"));
+            model.open(TreePath.of("/a/one"));
+            model.show(TreePath.of("/a/two"));
         });
         assertThat(handle("/a/two").getPseudoClassStates().toString()).contains("preview");
         robot.clickOn(title("one"));
@@ -52,27 +52,27 @@ class KeyTabsViewTest implements KeyTabsView.Host {
         robot.doubleClickOn(title("two"));
         assertThat(handle("/a/two").getPseudoClassStates().toString()).doesNotContain("preview");
         robot.clickOn(title("one"), MouseButton.MIDDLE);
-        assertThat(model.paths()).isEqualTo(List.of(Key.of("/a/two")));
+        assertThat(model.paths()).isEqualTo(List.of(TreePath.of("/a/two")));
     }
 
     @Test
     void keyboardSwitchesAndClosesTabs(FxRobot robot) {
         robot.interact(() -> {
-            List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
+            List.of("/a", "/b", "/c").forEach(path -> model.open(TreePath.of(path)));
             handle("/c").requestFocus();
         });
         robot.push(KeyCode.RIGHT);
         assertThat(shown()).isEqualTo("/a");
         assertThat(handle("/a").isFocused()).as("the focus follows").isTrue();
         robot.push(KeyCode.DELETE);
-        assertThat(model.paths()).isEqualTo(List.of(Key.of("/b"), Key.of("/c")));
+        assertThat(model.paths()).isEqualTo(List.of(TreePath.of("/b"), TreePath.of("/c")));
     }
 
     @Test
     void accessibleTextIncludesPathAndDraft(FxRobot robot) {
         robot.interact(() -> {
-            model.open(Key.of("/a/one"));
-            drafts.set(Set.of(Key.of("/a/one")));
+            model.open(TreePath.of("/a/one"));
+            drafts.set(Set.of(TreePath.of("/a/one")));
         });
         assertThat(handle("/a/one").getAccessibleText()).isEqualTo("/a/one, has a draft");
         assertThat(view.lookup(".draft-dot").isVisible()).isTrue();
@@ -82,10 +82,11 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void overflowKeepsActiveTabVisibleAndListsAllTabs(FxRobot robot) throws Exception {
-        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
+        robot.interact(
+                () -> IntStream.range(0, 20).forEach(number -> model.open(TreePath.of("/directory/key" + number))));
         assertVisible("/directory/key19");
         assertThat(view.lookup("#all-tabs").isVisible()).isTrue();
-        robot.interact(() -> model.show(Key.of("/directory/key0")));
+        robot.interact(() -> model.show(TreePath.of("/directory/key0")));
         assertVisible("/directory/key0");
         robot.clickOn("#all-tabs");
         robot.push(KeyCode.ESCAPE);
@@ -95,7 +96,8 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void wheelScrollsStripWithoutSnappingBack(FxRobot robot) throws Exception {
-        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
+        robot.interact(
+                () -> IntStream.range(0, 20).forEach(number -> model.open(TreePath.of("/directory/key" + number))));
         assertVisible("/directory/key19");
         robot.moveTo(title("key19")).scroll(100, VerticalDirection.UP);
         assertVisible("/directory/key0");
@@ -106,25 +108,25 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void menuClosesOtherTabsAndCopiesPath(FxRobot robot) {
-        robot.interact(() -> List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path))));
+        robot.interact(() -> List.of("/a", "/b", "/c").forEach(path -> model.open(TreePath.of(path))));
         robot.rightClickOn(title("b")).clickOn("Copy path");
         assertThat(copied).isEqualTo(List.of("/b"));
         robot.rightClickOn(title("b")).clickOn("Close others");
-        assertThat(model.paths()).isEqualTo(List.of(Key.of("/b")));
+        assertThat(model.paths()).isEqualTo(List.of(TreePath.of("/b")));
     }
 
     @Override
-    public boolean isDirectory(Key path) {
+    public boolean isDirectory(TreePath path) {
         return false;
     }
 
     @Override
-    public void close(Predicate<Key> isClosed) {
+    public void close(Predicate<TreePath> isClosed) {
         model.close(isClosed);
     }
 
     @Override
-    public void copyPath(Key path) {
+    public void copyPath(TreePath path) {
         copied.add(path.toString());
     }
 
@@ -140,7 +142,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     private String shown() {
-        return model.tabsProperty().get().shown().orElse(Key.of("")).toString();
+        return model.tabsProperty().get().shown().orElse(TreePath.of("")).toString();
     }
 
     private Node title(String text) {

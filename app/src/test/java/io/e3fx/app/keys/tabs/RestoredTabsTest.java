@@ -6,7 +6,7 @@ import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ class RestoredTabsTest {
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
     private final RestoredTabs returning = new RestoredTabs(
-            tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Key.ROOT);
+            tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), TreePath.ROOT);
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach
@@ -31,46 +31,47 @@ class RestoredTabsTest {
         access.put("/a", "1");
         access.put("/d/one", "1");
         access.put("/d/two", "2");
-        tabs.show(Key.ROOT);
+        tabs.show(TreePath.ROOT);
     }
 
     @Test
     void restoresTabsOfExistingKeys() {
         open(List.of("/a", "/gone", "/d"), "/d");
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d")));
-        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d"));
-        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a"), Key.of("/d")), Optional.of(Key.of("/d"))));
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a"), TreePath.of("/d")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(TreePath.of("/d"));
+        assertThat(remembered)
+                .isEqualTo(new OpenTabs(List.of(TreePath.of("/a"), TreePath.of("/d")), Optional.of(TreePath.of("/d"))));
     }
 
     @Test
     void showsRootIfActiveKeyIsMissing() {
         open(List.of("/a", "/gone"), "/gone");
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.ROOT));
-        assertThat(tabs.tabsProperty().get().shown()).contains(Key.ROOT);
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a"), TreePath.ROOT));
+        assertThat(tabs.tabsProperty().get().shown()).contains(TreePath.ROOT);
     }
 
     @Test
     void keepsTabThatUserSelectedMeanwhile() {
-        tabs.show(Key.of("/d/two"));
+        tabs.show(TreePath.of("/d/two"));
         open(List.of("/a", "/d/two"), "/a");
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d/two")));
-        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d/two"));
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a"), TreePath.of("/d/two")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(TreePath.of("/d/two"));
     }
 
     @Test
     void storesOnlyPinnedTabsUntilClosed() {
         open(List.of(), "");
-        tabs.open(Key.of("/a"));
-        tabs.show(Key.of("/d"));
-        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a")), Optional.empty()));
+        tabs.open(TreePath.of("/a"));
+        tabs.show(TreePath.of("/d"));
+        assertThat(remembered).isEqualTo(new OpenTabs(List.of(TreePath.of("/a")), Optional.empty()));
         returning.close();
         tabs.close(_ -> true);
-        assertThat(remembered.paths()).containsExactly(Key.of("/a"));
+        assertThat(remembered.paths()).containsExactly(TreePath.of("/a"));
     }
 
     private void open(List<String> paths, String shown) {
         returning.open(
-                new OpenTabs(paths.stream().map(Key::of).toList(), Optional.of(Key.of(shown))),
+                new OpenTabs(paths.stream().map(TreePath::of).toList(), Optional.of(TreePath.of(shown))),
                 now -> remembered = now);
     }
 }

@@ -10,7 +10,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,8 @@ class TabsSyncTest {
 
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, false, access, background, Object::toString);
+    private final KeyTreeViewModel keys =
+            new KeyTreeViewModel(TreePath.ROOT, false, access, background, Object::toString);
     private final EditorViewModel editor = new EditorViewModel(access, background, kit.clock(), keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
 
@@ -34,56 +35,56 @@ class TabsSyncTest {
         access.put("/a/one", "1");
         access.put("/b/two", "2");
         new TabsSync(keys, tabs, editor).follow();
-        keys.open(Key.ROOT);
+        keys.open(TreePath.ROOT);
     }
 
     @Test
     void treeSelectionReplacesPreviewTab() {
-        keys.select(Optional.of(Key.of("/a/one")));
-        keys.select(Optional.of(Key.of("/b/two")));
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/b/two")));
-        assertThat(editor.stateProperty().get().path()).contains(Key.of("/b/two"));
+        keys.select(Optional.of(TreePath.of("/a/one")));
+        keys.select(Optional.of(TreePath.of("/b/two")));
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/b/two")));
+        assertThat(editor.stateProperty().get().path()).contains(TreePath.of("/b/two"));
     }
 
     @Test
     void showingTabRevealsKeyInTree() {
-        tabs.open(Key.of("/a/one"));
-        tabs.open(Key.of("/b/two"));
-        tabs.show(Key.of("/a/one"));
-        assertThat(keys.selectedProperty().get()).contains(Key.of("/a/one"));
-        assertThat(keys.isOpen(Key.of("/a"))).isTrue();
+        tabs.open(TreePath.of("/a/one"));
+        tabs.open(TreePath.of("/b/two"));
+        tabs.show(TreePath.of("/a/one"));
+        assertThat(keys.selectedProperty().get()).contains(TreePath.of("/a/one"));
+        assertThat(keys.isOpen(TreePath.of("/a"))).isTrue();
         assertThat(editor.stateProperty().get().shown().flatMap(node -> node.value()))
                 .contains(Bytes.of("1"));
     }
 
     @Test
     void closingLastTabClearsSelection() {
-        keys.select(Optional.of(Key.of("/a/one")));
+        keys.select(Optional.of(TreePath.of("/a/one")));
         tabs.close(_ -> true);
         assertThat(keys.selectedProperty().get()).isEmpty();
         assertThat(editor.stateProperty().get().path()).isEmpty();
-        keys.select(Optional.of(Key.of("/a/one")));
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a/one")));
+        keys.select(Optional.of(TreePath.of("/a/one")));
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a/one")));
     }
 
     @Test
     void editingPinsTab() {
-        keys.select(Optional.of(Key.of("/a/one")));
+        keys.select(Optional.of(TreePath.of("/a/one")));
         editor.edit();
-        keys.select(Optional.of(Key.of("/b/two")));
-        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a/one"), Key.of("/b/two")));
+        keys.select(Optional.of(TreePath.of("/b/two")));
+        assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a/one"), TreePath.of("/b/two")));
     }
 
     @Test
     void draftSurvivesItsTabAndReopensPinned() {
-        keys.select(Optional.of(Key.of("/a/one")));
+        keys.select(Optional.of(TreePath.of("/a/one")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        tabs.close(Key.of("/a/one")::equals);
-        assertThat(editor.draftKeys()).containsExactly(Key.of("/a/one"));
-        keys.select(Optional.of(Key.of("/a/one")));
+        tabs.close(TreePath.of("/a/one")::equals);
+        assertThat(editor.draftKeys()).containsExactly(TreePath.of("/a/one"));
+        keys.select(Optional.of(TreePath.of("/a/one")));
         assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
-        assertThat(tabs.tabsProperty().get().tab(Key.of("/a/one")).filter(Tab::isPinned))
+        assertThat(tabs.tabsProperty().get().tab(TreePath.of("/a/one")).filter(Tab::isPinned))
                 .isPresent();
     }
 }

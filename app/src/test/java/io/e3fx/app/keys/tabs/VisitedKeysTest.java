@@ -2,14 +2,14 @@ package io.e3fx.app.keys.tabs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import org.junit.jupiter.api.Test;
 
 class VisitedKeysTest {
 
-    private static final Key A = Key.of("/a");
-    private static final Key B = Key.of("/b");
-    private static final Key C = Key.of("/c");
+    private static final TreePath A = TreePath.of("/a");
+    private static final TreePath B = TreePath.of("/b");
+    private static final TreePath C = TreePath.of("/c");
 
     @Test
     void visitAfterGoingBackClearsForwardHistory() {
@@ -24,11 +24,11 @@ class VisitedKeysTest {
     void keepsOnlyNewestVisits() {
         VisitedKeys visited = VisitedKeys.NONE;
         for (int i = 0; i <= VisitedKeys.MAX_KEYS; i++) {
-            visited = visited.visit(Key.of("/" + i));
+            visited = visited.visit(TreePath.of("/" + i));
         }
         assertThat(visited.keys())
                 .hasSize(VisitedKeys.MAX_KEYS)
-                .startsWith(Key.of("/1"))
+                .startsWith(TreePath.of("/1"))
                 .endsWith(visited.current());
     }
 }

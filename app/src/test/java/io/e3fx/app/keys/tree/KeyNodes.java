@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class KeyNodes {
 
     public static KeyEntry key(String key, String value, long modRevision) {
         return new KeyEntry(
-                Key.of(key),
+                TreePath.of(key),
                 Optional.of(Bytes.of(value)),
                 Optional.empty(),
                 Optional.empty(),
@@ -27,7 +27,7 @@ public final class KeyNodes {
 
     public static KeyEntry expiring(String key, String value, long modRevision, Instant expiration) {
         return new KeyEntry(
-                Key.of(key),
+                TreePath.of(key),
                 Optional.of(Bytes.of(value)),
                 Optional.of(expiration),
                 Optional.of(Duration.ofSeconds(1)),
@@ -36,12 +36,12 @@ public final class KeyNodes {
     }
 
     public static DirectoryNode directory(String key, long modRevision, KeyNode... children) {
-        return new DirectoryNode(Key.of(key), Optional.empty(), Optional.empty(), modRevision, modRevision);
+        return new DirectoryNode(TreePath.of(key), Optional.empty(), Optional.empty(), modRevision, modRevision);
     }
 
     /** The line of a key or directory. */
     public static LineId line(String key) {
-        return LineId.of(Key.of(key));
+        return LineId.of(TreePath.of(key));
     }
 
     /** Formats a line ID for assertions. */
@@ -55,8 +55,8 @@ public final class KeyNodes {
 
     public static Event removal(String label, String key, boolean isDirectory, long modRevision) {
         KeyNode node = isDirectory
-                ? new DirectoryNode(Key.of(key), Optional.empty(), Optional.empty(), modRevision, 1)
-                : new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), modRevision, 1);
+                ? new DirectoryNode(TreePath.of(key), Optional.empty(), Optional.empty(), modRevision, 1)
+                : new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), modRevision, 1);
         return new Event(Event.Type.DELETE, label, node, Optional.empty());
     }
 }

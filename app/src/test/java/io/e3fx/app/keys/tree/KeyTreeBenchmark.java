@@ -14,11 +14,11 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ class KeyTreeBenchmark {
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(Key.ROOT, true, keys, new Background(executor, mailbox), Object::toString);
+            new KeyTreeViewModel(TreePath.ROOT, true, keys, new Background(executor, mailbox), Object::toString);
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;
@@ -107,7 +107,7 @@ class KeyTreeBenchmark {
         keys.count = count;
         keys.directories = directories;
         int lines = 1 + directories + directories * count;
-        robot.interact(() -> model.open(Key.ROOT));
+        robot.interact(() -> model.open(TreePath.ROOT));
         await("the root", () -> model.linesProperty().get().size() == 1 + directories);
         StallMeter meter = StallMeter.start();
         long startedAt = System.nanoTime();
@@ -115,7 +115,7 @@ class KeyTreeBenchmark {
             List<String> some = IntStream.range(number, number + 10)
                     .mapToObj(KeyTreeBenchmark::directory)
                     .toList();
-            robot.interact(() -> some.stream().map(Key::of).forEach(model::open));
+            robot.interact(() -> some.stream().map(TreePath::of).forEach(model::open));
         }
         await("all directories", () -> model.linesProperty().get().size() == lines);
         double seconds = (System.nanoTime() - startedAt) / 1e9;
@@ -123,8 +123,8 @@ class KeyTreeBenchmark {
         print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
         Stalls moving = moving(robot, "/");
         meter = StallMeter.start();
-        robot.interact(() -> model.closeAll(Key.ROOT));
-        robot.interact(() -> model.openLoaded(Key.ROOT));
+        robot.interact(() -> model.closeAll(TreePath.ROOT));
+        robot.interact(() -> model.openLoaded(TreePath.ROOT));
         Stalls folding = meter.stop();
         print("closing and opening them all", folding);
         meter = StallMeter.start();
@@ -137,12 +137,12 @@ class KeyTreeBenchmark {
 
     private void measure(FxRobot robot, int count) throws Exception {
         keys.count = count;
-        robot.interact(() -> model.open(Key.ROOT));
+        robot.interact(() -> model.open(TreePath.ROOT));
         await("the root", () -> model.linesProperty().get().size() == 2);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
         long startedAt = System.nanoTime();
-        robot.interact(() -> model.open(Key.of("/big")));
+        robot.interact(() -> model.open(TreePath.of("/big")));
         await("the directory", () -> model.linesProperty().get().size() == 2 + count);
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls loading = meter.stop();
@@ -158,7 +158,7 @@ class KeyTreeBenchmark {
 
         Stalls selecting = selecting(robot);
         meter = StallMeter.start();
-        robot.interact(() -> table.show(Key.of("/big")));
+        robot.interact(() -> table.show(TreePath.of("/big")));
         robot.interact(() -> table.table().requestFocus());
         robot.push(KeyCode.END).push(KeyCode.PAGE_UP).push(KeyCode.HOME);
         Stalls tableStalls = meter.stop();
@@ -174,7 +174,7 @@ class KeyTreeBenchmark {
     private Stalls moving(FxRobot robot, String from) {
         StallMeter meter = StallMeter.start();
         robot.interact(() -> view.control().requestFocus());
-        robot.interact(() -> model.select(Optional.of(Key.of(from))));
+        robot.interact(() -> model.select(Optional.of(TreePath.of(from))));
         robot.push(KeyCode.END).push(KeyCode.HOME).push(KeyCode.END);
         for (int pages = 0; pages < 20; pages++) {
             robot.push(KeyCode.PAGE_UP);
@@ -246,9 +246,9 @@ class KeyTreeBenchmark {
         private volatile boolean hasValues = true;
 
         @Override
-        public Lookup list(Key directory, Listing listing) {
+        public Lookup list(TreePath directory, Listing listing) {
             listing.begin();
-            if (directory.equals(Key.ROOT)) {
+            if (directory.equals(TreePath.ROOT)) {
                 children().forEach(listing::child);
             } else {
                 for (int number = 0; number < count; number++) {
@@ -278,22 +278,22 @@ class KeyTreeBenchmark {
         }
 
         @Override
-        public List<KeyEntry> readAll(List<Key> keys) {
+        public List<KeyEntry> readAll(List<TreePath> keys) {
             return List.of();
         }
     }
 
     private static final class NoActions implements DirectoryView.Actions {
         @Override
-        public void open(Key path) {}
+        public void open(TreePath path) {}
 
         @Override
-        public void newKey(Key directory) {}
+        public void newKey(TreePath directory) {}
 
         @Override
-        public void newDirectory(Key directory) {}
+        public void newDirectory(TreePath directory) {}
 
         @Override
-        public void delete(Key directory) {}
+        public void delete(TreePath directory) {}
     }
 }

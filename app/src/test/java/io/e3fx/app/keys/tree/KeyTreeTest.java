@@ -6,9 +6,9 @@ import static io.e3fx.app.keys.tree.KeyNodes.removal;
 import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,21 +20,21 @@ import org.junit.jupiter.api.Test;
 class KeyTreeTest {
 
     private final KeyTree loaded = KeyTree.empty()
-            .loaded(Key.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 10)
-            .loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
-            .loaded(Key.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
+            .loaded(TreePath.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 10)
+            .loaded(TreePath.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
+            .loaded(TreePath.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
 
     @Test
     void addsNewKeyToLoadedDirectory() {
         KeyTree.Step step = loaded.apply(set(key("/d/new", "v", 11)));
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
-        assertThat(step.directories()).isEqualTo(Set.of(Key.of("/d")));
-        assertThat(step.keys()).isEqualTo(Set.of(Key.of("/d/new")));
+        assertThat(step.directories()).isEqualTo(Set.of(TreePath.of("/d")));
+        assertThat(step.keys()).isEqualTo(Set.of(TreePath.of("/d/new")));
     }
 
     @Test
     void ignoresKeyInUnloadedDirectory() {
-        KeyTree some = KeyTree.empty().loaded(Key.ROOT, of(directory("/d", 4)), 10);
+        KeyTree some = KeyTree.empty().loaded(TreePath.ROOT, of(directory("/d", 4)), 10);
         KeyTree.Step step = some.apply(set(key("/d/new", "v", 11)));
         assertThat(step.directories()).isEmpty();
         assertThat(names(step.tree(), "/")).containsExactly("d");
@@ -43,8 +43,8 @@ class KeyTreeTest {
     @Test
     void addsIntermediateDirectories() {
         KeyTree.Step step = loaded.apply(set(key("/n/m/k", "v", 11)));
-        assertThat(step.tree().entry(Key.of("/n"))).get().returns(true, TreeEntry::isDirectory);
-        assertThat(step.tree().directory(Key.of("/n"))).isEmpty();
+        assertThat(step.tree().entry(TreePath.of("/n"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(step.tree().directory(TreePath.of("/n"))).isEmpty();
     }
 
     @Test
@@ -52,16 +52,17 @@ class KeyTreeTest {
         KeyTree live = loaded.apply(
                         List.of(set(key("/t", "1", 11)), set(directory("/t", 11)), set(key("/t/c", "2", 11))))
                 .tree();
-        KeyTree refreshed = live.loaded(Key.ROOT, of(directory("/t", 0)), 11);
+        KeyTree refreshed = live.loaded(TreePath.ROOT, of(directory("/t", 0)), 11);
 
-        assertThat(live.entry(Key.of("/t"))).get().returns(true, TreeEntry::isDirectory);
-        assertThat(refreshed.entry(Key.of("/t"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(live.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(refreshed.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
     }
 
     @Test
     void ignoresEventAlreadyInListing() {
         KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
-        assertThat(step.tree().entry(Key.of("/a")).orElseThrow().valuePreview()).isEqualTo("1");
+        assertThat(step.tree().entry(TreePath.of("/a")).orElseThrow().valuePreview())
+                .isEqualTo("1");
         assertThat(step.directories()).isEmpty();
     }
 
@@ -69,23 +70,23 @@ class KeyTreeTest {
     void replaysEventsOntoListingFromLaggingMember() {
         KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal("delete", "/d/e", true, 12)))
                 .tree();
-        KeyTree read = ahead.loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
+        KeyTree read = ahead.loaded(TreePath.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
         assertThat(names(read, "/d")).containsExactly("x");
-        assertThat(read.entry(Key.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
+        assertThat(read.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
     }
 
     @Test
     void removingDirectoryUnloadsDescendants() {
         KeyTree.Step step = loaded.apply(removal("delete", "/d", true, 11));
         assertThat(names(step.tree(), "/")).containsExactly("a");
-        assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
+        assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 
     @Test
     void directoryExpiryRemovesChildren() {
         KeyTree.Step step = loaded.apply(removal("expire", "/d/e", true, 11));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
-        assertThat(step.tree().directory(Key.of("/d/e"))).isEmpty();
+        assertThat(step.tree().directory(TreePath.of("/d/e"))).isEmpty();
         assertThat(step.keys()).isEmpty();
     }
 
@@ -98,15 +99,15 @@ class KeyTreeTest {
     @Test
     void directoryReplacesKey() {
         KeyTree.Step step = loaded.apply(set(directory("/a", 11)));
-        assertThat(step.tree().entry(Key.of("/a"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(step.tree().entry(TreePath.of("/a"))).get().returns(true, TreeEntry::isDirectory);
     }
 
     @Test
     void keyReplacesRemovedDirectory() {
         KeyTree tree = loaded.apply(List.of(removal("delete", "/d", true, 11), set(key("/d", "v", 12))))
                 .tree();
-        assertThat(tree.entry(Key.of("/d"))).get().returns(false, TreeEntry::isDirectory);
-        assertThat(tree.directory(Key.of("/d/e"))).isEmpty();
+        assertThat(tree.entry(TreePath.of("/d"))).get().returns(false, TreeEntry::isDirectory);
+        assertThat(tree.directory(TreePath.of("/d/e"))).isEmpty();
     }
 
     @Test
@@ -115,22 +116,22 @@ class KeyTreeTest {
                         Event.delete(directory("/d", 11), Optional.empty()),
                         set(key("/d", "v", 2)).at(11)))
                 .tree();
-        assertThat(tree.entry(Key.of("/d"))).get().returns(2L, TreeEntry::modRevision);
+        assertThat(tree.entry(TreePath.of("/d"))).get().returns(2L, TreeEntry::modRevision);
     }
 
     @Test
     void knownHiddenKeysSurviveReload() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
-                .loaded(Key.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 12);
+                .loaded(TreePath.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 12);
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
-        assertThat(tree.hidden(Key.ROOT)).extracting(TreeEntry::key).containsExactly(Key.of("/_h"));
-        assertThat(names(tree.missing(Key.of("/_h"), 12), "/")).containsExactly("d", "a");
+        assertThat(tree.hidden(TreePath.ROOT)).extracting(TreeEntry::key).containsExactly(TreePath.of("/_h"));
+        assertThat(names(tree.missing(TreePath.of("/_h"), 12), "/")).containsExactly("d", "a");
     }
 
     @Test
     void rereadReplacesEntry() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
-        assertThat(tree.entry(Key.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
+        assertThat(tree.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
         assertThat(tree.apply(set(key("/d/x", "old", 11))).keys()).isEmpty();
     }
 
@@ -139,7 +140,7 @@ class KeyTreeTest {
         KeyTree tree = loaded.apply(removal("delete", "/d/x", false, 12)).tree();
         assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
         KeyTree set = loaded.apply(set(key("/d/e/n", "2", 12))).tree();
-        assertThat(set.missing(Key.of("/d/e"), 11)).isSameAs(set);
+        assertThat(set.missing(TreePath.of("/d/e"), 11)).isSameAs(set);
     }
 
     @Test
@@ -147,36 +148,42 @@ class KeyTreeTest {
         KeyTree tree = loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
                 .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
-        assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly(Key.of("/d/t"));
+        assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly(TreePath.of("/d/t"));
         assertThat(tree.expired(5001, 0)).isEmpty();
     }
 
     @Test
     void updatesLoadedHiddenDirectory() {
-        KeyTree tree = loaded.loaded(Key.of("/_h"), of(key("/_h/k", "1", 8)), 10)
+        KeyTree tree = loaded.loaded(TreePath.of("/_h"), of(key("/_h/k", "1", 8)), 10)
                 .apply(set(key("/_h/k", "2", 11)))
                 .tree();
-        assertThat(tree.entry(Key.of("/_h/k")).orElseThrow().valuePreview()).isEqualTo("2");
+        assertThat(tree.entry(TreePath.of("/_h/k")).orElseThrow().valuePreview())
+                .isEqualTo("2");
     }
 
     @Test
     void unloadsDirectoriesMissingFromReload() {
-        KeyTree tree = loaded.afterGap().loaded(Key.ROOT, of(key("/a", "1", 3)), 2000);
-        assertThat(tree.loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
+        KeyTree tree = loaded.afterGap().loaded(TreePath.ROOT, of(key("/a", "1", 3)), 2000);
+        assertThat(tree.loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 
     @Test
     void returnsPresentKeysSorted() {
         assertThat(loaded.present(List.of(
-                        Key.of("/d/x"),
-                        Key.of("/d/no"),
-                        Key.of("/no/x"),
-                        Key.of("/d/e/y"),
-                        Key.of("/a"),
-                        Key.ROOT,
-                        Key.of("/d"),
-                        Key.of("/b"))))
-                .containsExactly(Key.ROOT, Key.of("/a"), Key.of("/d"), Key.of("/d/e/y"), Key.of("/d/x"));
+                        TreePath.of("/d/x"),
+                        TreePath.of("/d/no"),
+                        TreePath.of("/no/x"),
+                        TreePath.of("/d/e/y"),
+                        TreePath.of("/a"),
+                        TreePath.ROOT,
+                        TreePath.of("/d"),
+                        TreePath.of("/b"))))
+                .containsExactly(
+                        TreePath.ROOT,
+                        TreePath.of("/a"),
+                        TreePath.of("/d"),
+                        TreePath.of("/d/e/y"),
+                        TreePath.of("/d/x"));
     }
 
     private static Children of(KeyNode... nodes) {
@@ -185,7 +192,7 @@ class KeyTreeTest {
 
     private static List<String> names(KeyTree tree, String directory) {
         List<String> names = new ArrayList<>();
-        tree.directory(Key.of(directory))
+        tree.directory(TreePath.of(directory))
                 .orElseThrow()
                 .children()
                 .forEach(e -> names.add(e.key().name().text()));

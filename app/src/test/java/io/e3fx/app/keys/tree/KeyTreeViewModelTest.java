@@ -9,11 +9,11 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class KeyTreeViewModelTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            Key.ROOT,
+            TreePath.ROOT,
             true,
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
@@ -42,11 +42,11 @@ class KeyTreeViewModelTest {
     @Test
     void readsDirectoryOnlyWhenFirstOpened() {
         keys.put("/d/a", "1");
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         assertThat(keys.takeReads()).containsExactly("/");
-        model.open(Key.of("/d"));
-        model.close(Key.of("/d"));
-        model.open(Key.of("/d"));
+        model.open(TreePath.of("/d"));
+        model.close(TreePath.of("/d"));
+        model.open(TreePath.of("/d"));
         assertThat(keys.takeReads()).containsExactly("/d");
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
     }
@@ -56,13 +56,13 @@ class KeyTreeViewModelTest {
         keys.put("/app/d/a", "1");
         keys.put("/other", "2");
         KeyTreeViewModel app = treeOf("/app");
-        app.open(Key.of("/app"));
-        app.reveal(Key.of("/app/d/a"));
-        app.reveal(Key.of("/other"));
+        app.open(TreePath.of("/app"));
+        app.reveal(TreePath.of("/app/d/a"));
+        app.reveal(TreePath.of("/other"));
         assertThat(keys.takeReads()).containsExactly("/app", "/app/d");
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a");
-        assertThat(app.isDirectory(Key.of("/app"))).isTrue();
-        assertThat(app.isDirectory(Key.ROOT)).as("may be unreadable").isFalse();
+        assertThat(app.isDirectory(TreePath.of("/app"))).isTrue();
+        assertThat(app.isDirectory(TreePath.ROOT)).as("may be unreadable").isFalse();
         assertThat(app.linesProperty().get().indexOf(KeyNodes.line("/other"))).isNegative();
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a", "/app/d/b");
@@ -74,7 +74,7 @@ class KeyTreeViewModelTest {
     void subtreeFollowsCreationAndDeletionOfItsRoot() {
         keys.use(ApiVersion.V2);
         KeyTreeViewModel app = treeOf("/app");
-        app.open(Key.of("/app"));
+        app.open(TreePath.of("/app"));
         assertThat(lines(app)).hasSize(2);
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/a");
@@ -86,7 +86,7 @@ class KeyTreeViewModelTest {
 
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
-                Key.of(top),
+                TreePath.of(top),
                 true,
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
@@ -95,7 +95,7 @@ class KeyTreeViewModelTest {
 
     @Test
     void showsWatchEventsWithoutReloading() {
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         keys.takeReads();
         model.accept(
                 List.of(new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
@@ -106,21 +106,21 @@ class KeyTreeViewModelTest {
     @Test
     void watchGapReloadsDirectoriesAndKeepsExpansionAndSelection() {
         keys.put("/d/e/a", "1");
-        model.reveal(Key.of("/d/e/a"));
+        model.reveal(TreePath.of("/d/e/a"));
         keys.takeReads();
         keys.put("/d/e/b", "2");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(keys.takeReads()).containsExactlyInAnyOrder("/", "/d", "/d/e");
-        assertThat(model.isOpen(Key.of("/d/e"))).isTrue();
-        assertThat(model.selectedProperty().get()).contains(Key.of("/d/e/a"));
+        assertThat(model.isOpen(TreePath.of("/d/e"))).isTrue();
+        assertThat(model.selectedProperty().get()).contains(TreePath.of("/d/e/a"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/a", "/d/e/b");
     }
 
     @Test
     void treeIsNotCurrentAfterWatchGapUntilAllDirectoriesAreReloaded() {
         keys.put("/d/a", "1");
-        model.open(Key.ROOT);
-        model.open(Key.of("/d"));
+        model.open(TreePath.ROOT);
+        model.open(TreePath.of("/d"));
         List<Freshness> states = new ArrayList<>();
         model.loader().freshnessProperty().subscribe((_, now) -> states.add(now));
 
@@ -138,7 +138,7 @@ class KeyTreeViewModelTest {
     void reportsReloadingUntilResponseArrives() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
-        slow.open(Key.ROOT);
+        slow.open(TreePath.ROOT);
         responses.remove().run();
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(slow.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
@@ -151,7 +151,7 @@ class KeyTreeViewModelTest {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
-        slow.open(Key.ROOT);
+        slow.open(TreePath.ROOT);
         keys.put("/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         responses.remove().run();
@@ -166,9 +166,9 @@ class KeyTreeViewModelTest {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/d/a", "1");
-        slow.open(Key.ROOT);
+        slow.open(TreePath.ROOT);
         responses.remove().run();
-        slow.open(Key.of("/d"));
+        slow.open(TreePath.of("/d"));
         keys.put("/d/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         while (!responses.isEmpty()) {
@@ -181,10 +181,10 @@ class KeyTreeViewModelTest {
     void deletedDirectoryIsClosed() {
         keys.use(ApiVersion.V2);
         keys.put("/d/a", "1");
-        model.open(Key.ROOT);
-        model.open(Key.of("/d"));
+        model.open(TreePath.ROOT);
+        model.open(TreePath.of("/d"));
         model.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
-        assertThat(model.isOpen(Key.of("/d"))).isFalse();
+        assertThat(model.isOpen(TreePath.of("/d"))).isFalse();
     }
 
     @Test
@@ -192,15 +192,15 @@ class KeyTreeViewModelTest {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
-        slow.open(Key.ROOT);
-        assertThat(slow.loader().cancel(Key.ROOT)).isTrue();
+        slow.open(TreePath.ROOT);
+        assertThat(slow.loader().cancel(TreePath.ROOT)).isTrue();
         responses.remove().run();
         assertThat(slow.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.CANCELLED));
+                .isEqualTo(new TreeRow.Nothing(TreePath.ROOT, TreeRow.Reason.CANCELLED));
         slow.loader().retry(slow.linesProperty().get().get(1).row());
         responses.remove().run();
         assertThat(lines(slow)).containsExactly("/", "/a");
-        assertThat(slow.loader().cancel(Key.ROOT)).isFalse();
+        assertThat(slow.loader().cancel(TreePath.ROOT)).isFalse();
     }
 
     @Test
@@ -208,7 +208,7 @@ class KeyTreeViewModelTest {
         keys.use(ApiVersion.V2);
         keys.put("/d/_hidden", "1");
         keys.put("/d/a", "1");
-        model.reveal(Key.of("/d/_hidden"));
+        model.reveal(TreePath.of("/d/_hidden"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
@@ -221,9 +221,9 @@ class KeyTreeViewModelTest {
     void underscoreKeyIsOrdinaryInV3() {
         List<Runnable> reads = new ArrayList<>();
         Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
-        KeyTreeViewModel plain = new KeyTreeViewModel(Key.ROOT, false, keys, background, Object::toString);
+        KeyTreeViewModel plain = new KeyTreeViewModel(TreePath.ROOT, false, keys, background, Object::toString);
         keys.put("/a", "1");
-        plain.reveal(Key.of("/_gone"));
+        plain.reveal(TreePath.of("/_gone"));
         reads.removeFirst().run();
         plain.accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
         plain.tick(kit.clock().instant());
@@ -231,7 +231,7 @@ class KeyTreeViewModelTest {
         assertThat(reads).isEmpty();
 
         keys.delete("/_gone");
-        plain.loader().reload(Key.ROOT);
+        plain.loader().reload(TreePath.ROOT);
         reads.removeFirst().run();
         assertThat(lines(plain)).containsExactly("/", "/a");
     }
@@ -241,7 +241,7 @@ class KeyTreeViewModelTest {
         keys.use(ApiVersion.V2);
         Duration ttl = Duration.ofSeconds(5);
         Instant end = kit.clock().instant().plus(ttl);
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         model.accept(List.of(
                 new WatchUpdate.Changed(keys.put("/gone", "v", ttl)),
                 new WatchUpdate.Changed(keys.put("/refreshed", "v", ttl))));
@@ -253,7 +253,7 @@ class KeyTreeViewModelTest {
         assertThat(lines(model)).containsExactly("/", "/refreshed");
         assertThat(model.treeProperty()
                         .get()
-                        .entry(Key.of("/refreshed"))
+                        .entry(TreePath.of("/refreshed"))
                         .orElseThrow()
                         .expiration())
                 .isEmpty();
@@ -262,14 +262,14 @@ class KeyTreeViewModelTest {
     @Test
     void rereadsSilentlyRefreshedKeyEachTimeItsTtlElapses() {
         keys.use(ApiVersion.V2);
-        keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
-        model.open(Key.ROOT);
+        keys.write(Write.put(TreePath.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
+        model.open(TreePath.ROOT);
         for (int end = 10; end <= 20; end += 5) {
-            keys.write(new Write.SetTtl(Key.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
+            keys.write(new Write.SetTtl(TreePath.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
             model.tick(kit.clock().instant().plusSeconds(end - 2));
             assertThat(model.treeProperty()
                             .get()
-                            .entry(Key.of("/kept"))
+                            .entry(TreePath.of("/kept"))
                             .orElseThrow()
                             .expiration())
                     .contains(kit.clock().instant().plusSeconds(end));
@@ -280,7 +280,7 @@ class KeyTreeViewModelTest {
     void writeToHiddenKeyDoesNotSuppressEarlierWatchEvents() {
         keys.use(ApiVersion.V2);
         keys.put("/a", "1");
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         WatchUpdate before = new WatchUpdate.Changed(keys.put("/b", "2"));
         model.acceptSilent(keys.put("/_mine", "3"));
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a");
@@ -295,24 +295,24 @@ class KeyTreeViewModelTest {
         keys.put("/a", "1");
         keys.put("/b", "1");
         keys.put("/c", "1");
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         model.selection().selectLine(KeyNodes.line("/a"), SelectMode.ONLY);
         model.selection().selectLine(KeyNodes.line("/c"), SelectMode.EXTEND);
-        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/b"), Key.of("/c"));
-        assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
+        assertThat(model.selectedKeys()).containsExactly(TreePath.of("/a"), TreePath.of("/b"), TreePath.of("/c"));
+        assertThat(model.selectedProperty().get()).contains(TreePath.of("/c"));
         model.selection().selectLine(KeyNodes.line("/b"), SelectMode.TOGGLE);
-        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
+        assertThat(model.selectedKeys()).containsExactly(TreePath.of("/a"), TreePath.of("/c"));
         model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
-        assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
+        assertThat(model.selectedKeys()).containsExactly(TreePath.of("/c"));
         model.selection().selectSiblings();
-        assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
+        assertThat(model.selectedKeys()).containsExactly(TreePath.of("/b"), TreePath.of("/c"));
     }
 
     @Test
     void limitsSelectionAndCountsRemainder() {
         keys.putMany(Selection.MAX_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
-        model.open(Key.ROOT);
-        model.open(Key.of("/d"));
+        model.open(TreePath.ROOT);
+        model.open(TreePath.of("/d"));
         model.selection().selectLine(KeyNodes.line("/d/k00000"), SelectMode.ONLY);
         model.selection().selectLine(KeyNodes.line(last(Selection.MAX_KEYS - 1)), SelectMode.EXTEND);
         assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
@@ -346,7 +346,7 @@ class KeyTreeViewModelTest {
     /** Returns a model that reads immediately, but queues the responses for the test to deliver. */
     private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
-                Key.ROOT,
+                TreePath.ROOT,
                 true,
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)),

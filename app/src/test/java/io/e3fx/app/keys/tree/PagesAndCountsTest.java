@@ -10,12 +10,12 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.Hold;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Partial listings and key counts. */
 class PagesAndCountsTest {
 
-    private static final Key BIG = Key.of("/big");
+    private static final TreePath BIG = TreePath.of("/big");
     private static final Predicate<SentRequest> COUNT =
             request -> request.message().toString().contains("count_only");
 
@@ -46,7 +46,7 @@ class PagesAndCountsTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            Key.ROOT,
+            TreePath.ROOT,
             false,
             keys,
             new Background(kit.clock().executor("test"), new FxMailbox(kit.clock(), results::add)),
@@ -133,7 +133,7 @@ class PagesAndCountsTest {
         keys.use(api);
         startCounting();
         assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));
-        assertThat(count(Key.of("/other"))).as("not visible").isEmpty();
+        assertThat(count(TreePath.of("/other"))).as("not visible").isEmpty();
 
         watch(keys.put("/big/a", "changed"));
         keys.traffic().takeRequests();
@@ -159,13 +159,13 @@ class PagesAndCountsTest {
         slow.release();
         pass(1);
 
-        assertThat(count(Key.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
+        assertThat(count(TreePath.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
         assertThat(count(BIG)).isEmpty();
         pass(15);
         assertThat(count(BIG)).isPresent();
-        assertThat(count(Key.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
+        assertThat(count(TreePath.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
         pass(10);
-        assertThat(count(Key.ROOT)).contains(new KeyCount(4, Precision.EXACT));
+        assertThat(count(TreePath.ROOT)).contains(new KeyCount(4, Precision.EXACT));
     }
 
     @Test
@@ -190,21 +190,21 @@ class PagesAndCountsTest {
             pass(1);
 
             assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));
-            assertThat(count(Key.ROOT)).contains(new KeyCount(2, Precision.AT_LEAST));
+            assertThat(count(TreePath.ROOT)).contains(new KeyCount(2, Precision.AT_LEAST));
         }
     }
 
     private void startCounting() {
         List.of("/big/a", "/big/d/b", "/other/c").forEach(key -> keys.put(key, "v"));
         model.previews().add(new RowPreviews.Viewport(() -> Stream.of(TreeEntry.directory(BIG, 0)), () -> {}));
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         model.counts().setActive(true);
         pass(2);
     }
 
     private Hold openFirstPage() {
         keys.putMany(300, "/big/k%03d"::formatted, "v");
-        model.open(Key.ROOT);
+        model.open(TreePath.ROOT);
         settle();
         Hold rest = keys.traffic().holdNextResponse(PagesAndCountsTest::isLaterPage);
         model.open(BIG);
@@ -220,7 +220,7 @@ class PagesAndCountsTest {
         return model.treeProperty().get().listed(BIG).orElseThrow().children();
     }
 
-    private Optional<KeyCount> count(Key directory) {
+    private Optional<KeyCount> count(TreePath directory) {
         return model.counts().of(TreeEntry.directory(directory, 0));
     }
 

@@ -9,9 +9,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,17 +31,17 @@ class RowPreviewsTest {
     private static final long LISTED = 5;
     private static final long TTL_SECONDS = 60;
 
-    private final List<List<Key>> valueRequests = new ArrayList<>();
+    private final List<List<TreePath>> valueRequests = new ArrayList<>();
     private final List<Long> ttlRequests = new ArrayList<>();
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final Queue<Runnable> paused = new ArrayDeque<>();
-    private final List<Key> directories = new ArrayList<>();
+    private final List<TreePath> directories = new ArrayList<>();
     private final RowPreviews previews = new RowPreviews(
             Cluster::new,
             new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
-    private Function<Key, KeyEntry> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
+    private Function<TreePath, KeyEntry> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
     private List<TreeEntry> rows = List.of();
     private Instant now = Instant.EPOCH;
     private boolean isDown;
@@ -89,7 +89,7 @@ class RowPreviewsTest {
 
     @Test
     void lateResponseDoesNotReplaceEvent() {
-        Key key = Key.of("/0");
+        TreePath key = TreePath.of("/0");
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         show(List.of(TreeEntry.of(node(key, Optional.of("new"), LISTED + 1, 0))));
@@ -108,7 +108,7 @@ class RowPreviewsTest {
     void limitsTtlRequestRateForLeasedPuts() {
         int seconds = 30;
         for (int put = 1; put <= 100 * seconds; put++) {
-            show(List.of(TreeEntry.of(node(Key.of("/a"), Optional.of("v"), put, put))));
+            show(List.of(TreeEntry.of(node(TreePath.of("/a"), Optional.of("v"), put, put))));
             settle();
             if (put % 100 == 0) {
                 tick();
@@ -164,7 +164,7 @@ class RowPreviewsTest {
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         responses.remove().run();
-        assertThat(directories).contains(Key.of("/0"));
+        assertThat(directories).contains(TreePath.of("/0"));
     }
 
     /** etcd 3.7 omits the lease from a keys-only range. */
@@ -179,11 +179,11 @@ class RowPreviewsTest {
 
     private static List<TreeEntry> listed(int first, IntToLongFunction lease) {
         return IntStream.range(first, first + SCREEN)
-                .mapToObj(i -> TreeEntry.of(node(Key.of("/" + i), Optional.empty(), LISTED, lease.applyAsLong(i))))
+                .mapToObj(i -> TreeEntry.of(node(TreePath.of("/" + i), Optional.empty(), LISTED, lease.applyAsLong(i))))
                 .toList();
     }
 
-    private static KeyEntry node(Key key, Optional<String> value, long revision, long lease) {
+    private static KeyEntry node(TreePath key, Optional<String> value, long revision, long lease) {
         return new KeyEntry(key, value.map(Bytes::of), Optional.empty(), Optional.empty(), revision, 1, lease, 1);
     }
 
@@ -210,7 +210,7 @@ class RowPreviewsTest {
 
     private final class Cluster extends UnsupportedKeys {
         @Override
-        public List<KeyEntry> readAll(List<Key> keys) throws EtcdException {
+        public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException {
             valueRequests.add(keys);
             return result(keys.stream().map(stored).toList());
         }

@@ -2,7 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -22,7 +22,7 @@ class SortedEntriesTest {
             String key = "/k" + random.nextInt(5000);
             if (random.nextInt(4) == 0) {
                 expected.remove(key);
-                entries = entries.minus(Key.of(key));
+                entries = entries.minus(TreePath.of(key));
             } else {
                 TreeEntry entry = TreeEntry.of(KeyNodes.key(key, "v" + step, step + 1));
                 expected.put(key, entry);
@@ -32,7 +32,7 @@ class SortedEntriesTest {
         assertThat(list(entries)).isEqualTo(List.copyOf(expected.values()));
         int place = 0;
         for (String key : expected.keySet()) {
-            assertThat(entries.indexOf(Key.of(key))).isEqualTo(place);
+            assertThat(entries.indexOf(TreePath.of(key))).isEqualTo(place);
             assertThat(entries.get(place)).isEqualTo(expected.get(key));
             place++;
         }
@@ -43,10 +43,10 @@ class SortedEntriesTest {
     void returnsInsertionPointForMissingKey() {
         SortedEntries entries = SortedEntries.of(
                 List.of(TreeEntry.of(KeyNodes.key("/c", "", 1)), TreeEntry.of(KeyNodes.key("/a", "", 2))));
-        assertThat(entries.indexOf(Key.of("/0"))).isEqualTo(-1);
-        assertThat(entries.indexOf(Key.of("/b"))).isEqualTo(-2);
-        assertThat(entries.indexOf(Key.of("/d"))).isEqualTo(-3);
-        assertThat(SortedEntries.none().indexOf(Key.of("/a"))).isEqualTo(-1);
+        assertThat(entries.indexOf(TreePath.of("/0"))).isEqualTo(-1);
+        assertThat(entries.indexOf(TreePath.of("/b"))).isEqualTo(-2);
+        assertThat(entries.indexOf(TreePath.of("/d"))).isEqualTo(-3);
+        assertThat(SortedEntries.none().indexOf(TreePath.of("/a"))).isEqualTo(-1);
     }
 
     @Test
@@ -55,7 +55,7 @@ class SortedEntriesTest {
         SortedEntries after = before.plus(TreeEntry.of(KeyNodes.key("/a", "2", 2)));
         assertThat(before.get(0).valuePreview()).isEqualTo("1");
         assertThat(after.get(0).valuePreview()).isEqualTo("2");
-        assertThat(after.minus(Key.of("/a")).size()).isZero();
+        assertThat(after.minus(TreePath.of("/a")).size()).isZero();
     }
 
     @Test

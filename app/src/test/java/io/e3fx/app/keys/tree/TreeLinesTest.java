@@ -2,7 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -17,28 +17,31 @@ class TreeLinesTest {
         Random random = new Random(SEED);
         KeyTree tree = KeyTree.empty();
         ExpandedDirectories open = new ExpandedDirectories();
-        open.open(Key.ROOT);
+        open.open(TreePath.ROOT);
         List<String> directories = new ArrayList<>(List.of("/"));
         for (int number = 0; number < directories.size() && number < 60; number++) {
             String directory = directories.get(number);
             List<TreeEntry> children = new ArrayList<>();
             int count = random.nextInt(4, 9);
             for (int child = 0; child < count; child++) {
-                String path = Key.of(directory).child("c" + child).toString();
+                String path = TreePath.of(directory).child("c" + child).toString();
                 boolean isDirectory = random.nextInt(3) > 0;
                 children.add(
-                        isDirectory ? TreeEntry.directory(Key.of(path), 1) : TreeEntry.of(KeyNodes.key(path, "v", 1)));
+                        isDirectory
+                                ? TreeEntry.directory(TreePath.of(path), 1)
+                                : TreeEntry.of(KeyNodes.key(path, "v", 1)));
                 if (isDirectory) {
                     directories.add(path);
                 }
             }
-            tree = tree.loaded(Key.of(directory), Children.of(children), 1);
+            tree = tree.loaded(TreePath.of(directory), Children.of(children), 1);
             if (random.nextInt(5) > 0) {
-                open.open(Key.of(directory));
+                open.open(TreePath.of(directory));
             }
         }
         KeyTree loaded = tree;
-        TreeLines lines = TreeLines.of(Key.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
+        TreeLines lines =
+                TreeLines.of(TreePath.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
         List<String> expected = new ArrayList<>(List.of("/"));
         walk(tree, open, "/", expected);
         List<String> found = new ArrayList<>();
@@ -51,17 +54,17 @@ class TreeLinesTest {
     }
 
     private static TreeLines.Contents contents(KeyTree tree, String directory) {
-        return tree.directory(Key.of(directory))
+        return tree.directory(TreePath.of(directory))
                 .map(loaded -> TreeLines.Contents.of(loaded.children()))
-                .orElseGet(() -> TreeLines.Contents.of(new TreeRow.Loading(Key.of(directory), 0, 0)));
+                .orElseGet(() -> TreeLines.Contents.of(new TreeRow.Loading(TreePath.of(directory), 0, 0)));
     }
 
     private static void walk(KeyTree tree, ExpandedDirectories open, String directory, List<String> into) {
-        if (tree.directory(Key.of(directory)).isEmpty()) {
+        if (tree.directory(TreePath.of(directory)).isEmpty()) {
             into.add(directory + "//remark");
             return;
         }
-        tree.directory(Key.of(directory)).get().children().forEach(child -> {
+        tree.directory(TreePath.of(directory)).get().children().forEach(child -> {
             into.add(child.key().toString());
             if (open.isOpen(child.key())) {
                 walk(tree, open, child.key().toString(), into);

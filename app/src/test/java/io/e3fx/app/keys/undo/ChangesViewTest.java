@@ -12,9 +12,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class ChangesViewTest implements ChangesView.Actions {
     public void undoOrRedoNext(Direction direction) {}
 
     @Override
-    public void open(Key path) {}
+    public void open(TreePath path) {}
 
     @Override
     public void copyValue(Bytes value) {}
@@ -99,7 +99,7 @@ class ChangesViewTest implements ChangesView.Actions {
         robot.interact(() -> {
             int before = model.journalProperty().get().entries().size();
             IntStream.rangeClosed(before + 1, before + count)
-                    .forEach(i -> model.keys().create(Key.of("/k" + i), Bytes.of(""), Ttl.NONE));
+                    .forEach(i -> model.keys().create(TreePath.of("/k" + i), Bytes.of(""), Ttl.NONE));
         });
     }
 

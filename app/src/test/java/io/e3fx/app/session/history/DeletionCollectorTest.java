@@ -3,9 +3,9 @@ package io.e3fx.app.session.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class DeletionCollectorTest {
     }
 
     private static KeyEntry node(String key, long revision) {
-        return new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), revision, 1);
+        return new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), revision, 1);
     }
 
     private List<String> lines() {
@@ -84,7 +84,8 @@ class DeletionCollectorTest {
     }
 
     private static String line(Deletion deletion) {
-        List<Key> keys = deletion.keys().stream().map(Deletion.DeletedKey::key).toList();
+        List<TreePath> keys =
+                deletion.keys().stream().map(Deletion.DeletedKey::key).toList();
         return deletion.revision() + " " + keys + " +" + deletion.omittedCount();
     }
 }

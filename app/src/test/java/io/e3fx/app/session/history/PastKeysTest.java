@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +50,8 @@ class PastKeysTest {
         deleted("/a", 2);
         deleted("/b", 3);
 
-        assertThat(found(0).log(Key.ROOT, 100, 2).changes()).hasSize(2);
-        assertThatThrownBy(() -> found(0).log(Key.ROOT, 100, 1)).isInstanceOf(TooLargeException.class);
+        assertThat(found(0).log(TreePath.ROOT, 100, 2).changes()).hasSize(2);
+        assertThatThrownBy(() -> found(0).log(TreePath.ROOT, 100, 1)).isInstanceOf(TooLargeException.class);
     }
 
     @Test
@@ -59,7 +59,7 @@ class PastKeysTest {
         IntStream.range(0, 2_500).forEach(i -> deleted("/" + i, 2));
         List<Long> counts = new ArrayList<>();
 
-        assertThat(keys(found(0).withProgress(counts::add).deleted(Key.ROOT, 100)))
+        assertThat(keys(found(0).withProgress(counts::add).deleted(TreePath.ROOT, 100)))
                 .hasSize(2_500);
         assertThat(counts).containsExactly(1_000L, 2_000L);
     }
@@ -67,13 +67,13 @@ class PastKeysTest {
     @Test
     void includesVersionAtStartOfHistory() throws Exception {
         history.add(Event.put(node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
-        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("2", "1");
+        assertThat(values(found(5).versions(TreePath.of("/k"), 100))).containsExactly("2", "1");
     }
 
     @Test
     void unchangedKeyHasOneVersion() throws Exception {
         now = Optional.of(node("/k", "only", 4));
-        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("only");
+        assertThat(values(found(5).versions(TreePath.of("/k"), 100))).containsExactly("only");
     }
 
     private PastKeys found(long compacted) {
@@ -85,17 +85,17 @@ class PastKeysTest {
     }
 
     private void deleted(String key, long index) {
-        KeyEntry gone = new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
+        KeyEntry gone = new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
         history.add(Event.delete(gone, Optional.of(node(key, "v", index - 1))));
     }
 
     private static KeyEntry node(String key, String value, long index) {
         return new KeyEntry(
-                Key.of(key), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), index, index);
+                TreePath.of(key), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), index, index);
     }
 
     private PastKeys.Deletions deletions(String path) throws Exception {
-        return found(0).deleted(Key.of(path), 100);
+        return found(0).deleted(TreePath.of(path), 100);
     }
 
     private static List<String> keys(PastKeys.Deletions result) {
@@ -115,7 +115,7 @@ class PastKeysTest {
     /** A keyspace with at most one key. */
     private final class OneKey extends UnsupportedKeys {
         @Override
-        public Optional<KeyNode> get(Key key) {
+        public Optional<KeyNode> get(TreePath key) {
             return now;
         }
     }

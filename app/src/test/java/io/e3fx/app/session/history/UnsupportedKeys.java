@@ -1,17 +1,17 @@
 package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +21,17 @@ import java.util.function.IntConsumer;
 /** A base for stubs: every request that is not overridden fails the test. */
 public class UnsupportedKeys implements KeyAccess {
     @Override
-    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected read");
     }
 
     @Override
-    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected listing");
     }
 
     @Override
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected scan");
     }
@@ -42,12 +42,12 @@ public class UnsupportedKeys implements KeyAccess {
     }
 
     @Override
-    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected count");
     }
 
     @Override
-    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected read");
     }
 

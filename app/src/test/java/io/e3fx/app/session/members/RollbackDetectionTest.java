@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
-import io.e3fx.client.Key;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Rollback detection must be correct in whichever order events, responses and a restore reach the client. */
 class RollbackDetectionTest {
 
-    private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);
+    private static final Write PUT = Write.put(TreePath.of("/k"), Bytes.of("v"), Ttl.NONE);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -91,7 +91,7 @@ class RollbackDetectionTest {
     private ClusterClient watch(ApiVersion api) {
         ClusterClient client =
                 ClusterClients.open(api, cluster.endpoints(), kit.options().withCluster(identity));
-        kit.clock().start("watch", new WatchLoop(client, Key.ROOT, identity, updates::add, kit.clock()));
+        kit.clock().start("watch", new WatchLoop(client, TreePath.ROOT, identity, updates::add, kit.clock()));
         kit.clock().settle();
         assertThat(updates).last().isInstanceOf(WatchUpdate.Live.class);
         return client;

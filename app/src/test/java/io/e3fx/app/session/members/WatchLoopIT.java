@@ -7,11 +7,11 @@ import io.e3fx.app.OneMember;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
@@ -32,7 +32,11 @@ class WatchLoopIT {
         try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
                 WatchLoop watch = new WatchLoop(
-                        client, Key.ROOT, new ClusterIdentity("/", Scheduler.SYSTEM), updates::add, Scheduler.SYSTEM)) {
+                        client,
+                        TreePath.ROOT,
+                        new ClusterIdentity("/", Scheduler.SYSTEM),
+                        updates::add,
+                        Scheduler.SYSTEM)) {
             Thread.startVirtualThread(watch);
             assertThat(updates.take()).isInstanceOf(WatchUpdate.Reload.class);
             assertThat(updates.take()).isInstanceOf(WatchUpdate.Live.class);
@@ -50,7 +54,7 @@ class WatchLoopIT {
     }
 
     private void put(V3Client client) throws Exception {
-        Writes.applied(client, Write.put(Key.of("k"), Bytes.of("v"), Ttl.NONE));
+        Writes.applied(client, Write.put(TreePath.of("k"), Bytes.of("v"), Ttl.NONE));
         assertThat(updates.take()).isInstanceOf(WatchUpdate.Changed.class);
     }
 }

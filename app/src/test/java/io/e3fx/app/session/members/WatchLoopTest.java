@@ -9,10 +9,10 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,7 +52,7 @@ class WatchLoopTest {
         client = new V2Client(
                 List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())),
                 ClientOptions.defaults().withCluster(cluster));
-        loop = new WatchLoop(client, Key.ROOT, cluster, updates::add, Scheduler.SYSTEM);
+        loop = new WatchLoop(client, TreePath.ROOT, cluster, updates::add, Scheduler.SYSTEM);
         threads.execute(loop);
     }
 

@@ -11,8 +11,8 @@ import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,9 +68,9 @@ class SettingsFileTest {
         Settings settings = file.load().settings();
         OpenTabs tabs = settings.clusters().tabs().get("cdf818194e3a8c32-v3");
         assertThat(tabs.paths())
-                .startsWith(RecordedFiles.KEYS_IN_SETTINGS.toArray(Key[]::new))
-                .endsWith(Key.ROOT);
-        assertThat(tabs.shown()).contains(Key.of("foo"));
+                .startsWith(RecordedFiles.KEYS_IN_SETTINGS.toArray(TreePath[]::new))
+                .endsWith(TreePath.ROOT);
+        assertThat(tabs.shown()).contains(TreePath.of("foo"));
         assertThat(settings.clusters().marks().get("cdf818194e3a8c32-v3"))
                 .isEqualTo(new KnownClusters.Marks(
                         RecordedFiles.KEYS_IN_SETTINGS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
@@ -126,12 +126,17 @@ class SettingsFileTest {
                         List.of(ORDERS),
                         List.of(ORDERS.named(""), ORDERS),
                         List.of("http://a:1"),
-                        Map.of("id", new OpenTabs(List.of(Key.of("/a"), Key.of("/ä/\"b")), Optional.of(Key.of("/a")))),
+                        Map.of(
+                                "id",
+                                new OpenTabs(
+                                        List.of(TreePath.of("/a"), TreePath.of("/ä/\"b")),
+                                        Optional.of(TreePath.of("/a")))),
                         List.of("https://prod:2379"),
                         Map.of(
                                 "id",
                                 new KnownClusters.Marks(
-                                        List.of(Key.of("/marked"), Key.of("plain")), List.of(Key.of("/watched")))),
+                                        List.of(TreePath.of("/marked"), TreePath.of("plain")),
+                                        List.of(TreePath.of("/watched")))),
                         List.of("http://a:1")));
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
@@ -215,10 +220,10 @@ class SettingsFileTest {
     void limitsNumberAndLengthOfSavedTabs() {
         List<String> many =
                 IntStream.range(0, OpenTabs.MAX_TABS + 1).mapToObj(n -> "/" + n).toList();
-        assertThat(new OpenTabs(many.stream().map(Key::of).toList(), Optional.of(Key.of("/0"))).paths())
+        assertThat(new OpenTabs(many.stream().map(TreePath::of).toList(), Optional.of(TreePath.of("/0"))).paths())
                 .hasSize(OpenTabs.MAX_TABS);
         String tooLong = "/" + "x".repeat(OpenTabs.MAX_PATH_BYTES);
-        assertThat(new OpenTabs(List.of(Key.of(tooLong)), Optional.of(Key.of(tooLong))))
+        assertThat(new OpenTabs(List.of(TreePath.of(tooLong)), Optional.of(TreePath.of(tooLong))))
                 .isEqualTo(OpenTabs.none());
     }
 
@@ -247,8 +252,8 @@ class SettingsFileTest {
                                         Map.of(
                                                 "cdf818194e3a8c32",
                                                 new OpenTabs(
-                                                        List.of(Key.of("/a"), Key.of("/b")),
-                                                        Optional.of(Key.of("/a")))),
+                                                        List.of(TreePath.of("/a"), TreePath.of("/b")),
+                                                        Optional.of(TreePath.of("/a")))),
                                         List.of("http://p:2379"),
                                         Map.of(),
                                         List.of())),
@@ -273,7 +278,7 @@ class SettingsFileTest {
     }
 
     private static OpenTabs tabs(String path) {
-        return new OpenTabs(List.of(Key.of(path)), Optional.of(Key.of(path)));
+        return new OpenTabs(List.of(TreePath.of(path)), Optional.of(TreePath.of(path)));
     }
 
     @Test

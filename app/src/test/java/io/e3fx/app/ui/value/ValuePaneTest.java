@@ -8,8 +8,8 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckBox;
@@ -42,7 +42,7 @@ class ValuePaneTest {
 
     private void show(FxRobot robot, String value, boolean isEditable) {
         robot.interact(() -> {
-            pane.show(Key.of("/key"), Bytes.of(value));
+            pane.show(TreePath.of("/key"), Bytes.of(value));
             pane.setEditable(isEditable);
             pane.focus();
         });
@@ -154,7 +154,7 @@ class ValuePaneTest {
 
     @Test
     void labelsDecodedObjectAsYaml(FxRobot robot) {
-        robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
+        robot.interact(() -> pane.show(TreePath.of("/a"), Samples.secret("hunter2"), 7));
         assertThat(text(robot, "#value-format")).isEqualTo("YAML");
         assertThat(robot.lookup("#value-format").query().isDisabled()).isTrue();
 
@@ -165,16 +165,16 @@ class ValuePaneTest {
 
     @Test
     void revealsSecretForOneKeyOnly(FxRobot robot) {
-        robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
+        robot.interact(() -> pane.show(TreePath.of("/a"), Samples.secret("hunter2"), 7));
         robot.clickOn(".reveal-secret");
         robot.interact(pane.finder()::find);
         robot.write("hunter");
         assertThat(text(robot, ".find-count")).isEqualTo("1 of 1");
-        robot.interact(() -> pane.show(Key.of("/b"), Samples.secret("hunter3"), 8));
+        robot.interact(() -> pane.show(TreePath.of("/b"), Samples.secret("hunter3"), 8));
         assertThat(robot.lookup(".reveal-secret").<CheckBox>query().isSelected())
                 .isFalse();
         assertThat(text(robot, ".find-count")).doesNotContain("1");
-        robot.interact(() -> pane.show(Key.of("/c"), Bytes.of("k8s:enc:aescbc:v1:key1:x")));
+        robot.interact(() -> pane.show(TreePath.of("/c"), Bytes.of("k8s:enc:aescbc:v1:key1:x")));
         assertThat(text(robot, ".problem-sentence")).contains("provider aescbc and key key1");
         assertThat(isShown(robot, ".reveal-secret")).isFalse();
     }

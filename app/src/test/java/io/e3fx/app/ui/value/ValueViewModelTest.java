@@ -7,8 +7,8 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.io.ByteArrayOutputStream;
@@ -48,23 +48,23 @@ class ValueViewModelTest {
 
     @Test
     void detectsAndValidatesFormat() {
-        model.show(Key.of("/a"), Bytes.of("{\"a\": }"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\": }"));
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(state().check()).containsInstanceOf(FormatCheck.Invalid.class);
         assertThat(model.coloursProperty().get().count()).isPositive();
-        model.show(Key.of("/a"), Bytes.of("{\"a\": 1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\": 1}"));
         settle();
         assertThat(state().check()).contains(new FormatCheck.Valid());
     }
 
     @Test
     void remembersSelectedFormatPerKey() {
-        model.show(Key.of("/a"), Bytes.of("a: 1"));
+        model.show(TreePath.of("/a"), Bytes.of("a: 1"));
         model.selectFormat(Optional.of(Format.YAML));
-        model.show(Key.of("/b"), Bytes.of("a: 1"));
+        model.show(TreePath.of("/b"), Bytes.of("a: 1"));
         assertThat(state().selected()).isEmpty();
-        model.show(Key.of("/a"), Bytes.of("a: 2"));
+        model.show(TreePath.of("/a"), Bytes.of("a: 2"));
         assertThat(state().format()).isEqualTo(Format.YAML);
         model.selectFormat(Optional.empty());
         assertThat(state().format()).isEqualTo(Format.PLAIN);
@@ -73,7 +73,7 @@ class ValueViewModelTest {
     @Test
     void formattingWithoutDraftChangesOnlyDisplay() {
         String value = "{\"a\":1}";
-        model.show(Key.of("/a"), Bytes.of(value));
+        model.show(TreePath.of("/a"), Bytes.of(value));
         model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\n  \"a\": 1\n}");
@@ -86,7 +86,7 @@ class ValueViewModelTest {
 
     @Test
     void formattingDraftIsOneUndoableEdit() {
-        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
         model.prettyPrint();
         settle();
@@ -97,7 +97,7 @@ class ValueViewModelTest {
 
     @Test
     void formattingDoesNotOverwriteConcurrentTyping() {
-        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
         model.prettyPrint();
         model.buffer().replace(5, 6, "2");
@@ -107,12 +107,12 @@ class ValueViewModelTest {
 
     @Test
     void leavesInvalidValueUnchangedAndReportsError() {
-        model.show(Key.of("/a"), Bytes.of("{\"a\":}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":}"));
         model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\"a\":}");
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Broken.class);
-        model.show(Key.of("/b"), Bytes.of("x"));
+        model.show(TreePath.of("/b"), Bytes.of("x"));
         assertThat(state().failure()).isEmpty();
     }
 
@@ -120,7 +120,7 @@ class ValueViewModelTest {
     void decodesBase64AsReadOnlyTextOrBytes() {
         byte[] bytes = "gr\u00fc\u00dfe".getBytes(StandardCharsets.UTF_8);
         String value = Base64.getEncoder().encodeToString(bytes);
-        model.show(Key.of("/a"), Bytes.of(value));
+        model.show(TreePath.of("/a"), Bytes.of(value));
         model.setEditable(true);
         settle();
         assertThat(state().facts().isBase64()).isTrue();
@@ -146,14 +146,14 @@ class ValueViewModelTest {
     @Test
     void analysesLargeValueInBackgroundAndDropsStaleResults() {
         String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "1]";
-        model.show(Key.of("/a"), Bytes.of(large));
+        model.show(TreePath.of("/a"), Bytes.of(large));
         assertThat(shown()).isEqualTo(large);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show(Key.of("/b"), Bytes.of("plain"));
+        model.show(TreePath.of("/b"), Bytes.of("plain"));
         settle();
         assertThat(state().format()).isEqualTo(Format.PLAIN);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show(Key.of("/a"), Bytes.of(large));
+        model.show(TreePath.of("/a"), Bytes.of(large));
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(model.coloursProperty().get().count()).isPositive();
@@ -161,10 +161,10 @@ class ValueViewModelTest {
 
     @Test
     void keepsDisplayModeWhenValueChanges() {
-        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
         model.showAs(Display.BYTES);
         settle();
-        model.show(Key.of("/a"), Bytes.of("{\"a\":2}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":2}"));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).contains("32 7d");
@@ -173,15 +173,15 @@ class ValueViewModelTest {
     @Test
     void limitsRememberedFormats() {
         for (int number = 0; number <= ValueChoices.MAX_KEYS; number++) {
-            context.choices().selectFormat(Key.of("/" + number), Optional.of(Format.XML));
+            context.choices().selectFormat(TreePath.of("/" + number), Optional.of(Format.XML));
         }
-        assertThat(context.choices().format(Key.of("/0"))).isEmpty();
-        assertThat(context.choices().format(Key.of("/1"))).contains(Format.XML);
+        assertThat(context.choices().format(TreePath.of("/0"))).isEmpty();
+        assertThat(context.choices().format(TreePath.of("/1"))).contains(Format.XML);
     }
 
     @Test
     void showsBinaryDataAsDumpAndEditsItAsHex() {
-        model.show(Key.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
+        model.show(TreePath.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).startsWith("00000000  ff 00 61 ").endsWith("..a\n");
@@ -200,7 +200,7 @@ class ValueViewModelTest {
         model.setEditable(false);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        model.show(Key.of("/b"), Bytes.of("text"));
+        model.show(TreePath.of("/b"), Bytes.of("text"));
         settle();
         assertThat(shown()).isEqualTo("text");
         assertThat(state().display()).isEqualTo(Display.AS_IS);
@@ -213,12 +213,12 @@ class ValueViewModelTest {
             out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
         }
         Bytes value = Bytes.of(packed.toByteArray());
-        model.show(Key.of("/a"), value);
+        model.show(TreePath.of("/a"), value);
         settle();
         assertThat(state().display()).isEqualTo(Display.UNPACKED);
         assertThat(shown()).isEqualTo("{\"a\": 1}");
         assertThat(model.valueProperty().get()).isEqualTo(value);
-        model.show(Key.of("/b"), value.slice(0, 12));
+        model.show(TreePath.of("/b"), value.slice(0, 12));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Corrupt.class);
@@ -227,7 +227,7 @@ class ValueViewModelTest {
     @Test
     void showingDecodedObjectDoesNotChangeValue() {
         for (Bytes stored : List.of(Samples.secret("hunter2"), Samples.JSON_SECRET)) {
-            model.show(Key.of("/secret" + stored.size()), stored, 7);
+            model.show(TreePath.of("/secret" + stored.size()), stored, 7);
             settle();
             assertThat(shown()).contains("resourceVersion: \"7\"", "password: '***'");
             model.setEditable(true);
@@ -245,8 +245,8 @@ class ValueViewModelTest {
 
     @Test
     void staleDecodingDoesNotReplaceNextValue() {
-        model.show(Key.of("/a"), Samples.secret("hunter2"));
-        model.show(Key.of("/b"), Bytes.of("text"));
+        model.show(TreePath.of("/a"), Samples.secret("hunter2"));
+        model.show(TreePath.of("/b"), Bytes.of("text"));
         settle();
         assertThat(shown()).isEqualTo("text");
     }

@@ -2,16 +2,16 @@ package io.e3fx.client.cluster;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.WatchStream;
 import java.util.List;
 
 /**
@@ -50,7 +50,7 @@ public interface ClusterClient extends AutoCloseable {
      * @throws RejectedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
      *     longer in the history
      */
-    WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;
+    WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException;
 
     /**
      * Finds a member with quorum by a linearizable read. The reply's {@code etcdIndex} is current, and later responses
@@ -70,20 +70,20 @@ public interface ClusterClient extends AutoCloseable {
      * Tests whether a key or directory exists. For the connection's start directory, this is the cheapest way to get a
      * member's indexes. The reply for a missing key may lack the Raft index and term.
      */
-    Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException;
+    Reply<Boolean> exists(TreePath key) throws EtcdException, InterruptedException;
 
     /**
      * Returns the index of the newest change that a member has applied, at a cost independent of the number of keys.
      *
      * @param directory any directory that the user may read
      */
-    long newestIndex(Key directory) throws EtcdException, InterruptedException;
+    long newestIndex(TreePath directory) throws EtcdException, InterruptedException;
 
     /**
      * Counts the readable keys below a directory at one member, without a quorum. Expensive: v3 walks the index of the whole
      * range, and v2 lists up to a limit. The count includes all changes up to the reply's {@code etcdIndex}.
      */
-    Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException;
+    Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException;
 
     /** Returns access to users and roles, valid until this client is closed. */
     AccountAccess accounts();

@@ -1,7 +1,8 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param version the number of writes to the v3 key since its creation; 0 if unknown
  */
 public record KeyEntry(
-        Key key,
+        TreePath key,
         Optional<Bytes> value,
         Optional<Instant> expiration,
         Optional<Duration> ttl,
@@ -27,7 +28,7 @@ public record KeyEntry(
 
     /** An entry without a lease. */
     public KeyEntry(
-            Key key,
+            TreePath key,
             Optional<Bytes> value,
             Optional<Instant> expiration,
             Optional<Duration> ttl,
@@ -51,7 +52,7 @@ public record KeyEntry(
     }
 
     @Override
-    public KeyEntry at(Key other) {
+    public KeyEntry at(TreePath other) {
         return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
     }
 }

@@ -1,12 +1,12 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.util.OptionalLong;
 
 /** One operation of a transaction, with its guard. Immutable. */
 public sealed interface Write {
-    Key key();
+    TreePath key();
 
     /** The new value; empty if the operation has none. */
     default Bytes value() {
@@ -31,39 +31,39 @@ public sealed interface Write {
     }
 
     /** Creates or overwrites a key. */
-    static Put put(Key key, Bytes value, Ttl ttl) {
+    static Put put(TreePath key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.NONE);
     }
 
-    static Put create(Key key, Bytes value, Ttl ttl) {
+    static Put create(TreePath key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.ABSENT);
     }
 
-    static Put update(Key key, Bytes value, Ttl ttl) {
+    static Put update(TreePath key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.PRESENT);
     }
 
-    static Delete delete(Key key) {
+    static Delete delete(TreePath key) {
         return new Delete(key, Guard.PRESENT);
     }
 
-    record Put(Key key, Bytes value, Ttl ttl, Guard guard) implements Write {}
+    record Put(TreePath key, Bytes value, Ttl ttl, Guard guard) implements Write {}
 
     /** Changes the TTL of an existing key and keeps its value. In v3, this is a put with {@code ignore_value}. */
-    record SetTtl(Key key, Ttl.Seconds ttl, Guard guard) implements Write {}
+    record SetTtl(TreePath key, Ttl.Seconds ttl, Guard guard) implements Write {}
 
     /** Creates a sequential key below {@code key}, named after the next revision. */
-    record Append(Key key, Bytes value, Ttl ttl) implements Write {}
+    record Append(TreePath key, Bytes value, Ttl ttl) implements Write {}
 
-    record Delete(Key key, Guard guard) implements Write {}
+    record Delete(TreePath key, Guard guard) implements Write {}
 
     /**
-     * Deletes a key and all keys with its {@linkplain Key#prefix prefix}.
+     * Deletes a key and all keys with its {@linkplain TreePath#prefix prefix}.
      *
      * @param maxRevision nothing is deleted if any of the keys was written after this revision
      */
-    record DeletePrefix(Key key, OptionalLong maxRevision) implements Write {
-        public DeletePrefix(Key key) {
+    record DeletePrefix(TreePath key, OptionalLong maxRevision) implements Write {
+        public DeletePrefix(TreePath key) {
             this(key, OptionalLong.empty());
         }
 

@@ -2,7 +2,9 @@ package io.e3fx.client.kv;
 
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
 /** The outcome of a write. Immutable. */
@@ -33,7 +35,7 @@ public sealed interface WriteOutcome {
      *
      * @param current the entry that was found instead; absent if the key does not exist, and for a prefix delete
      */
-    record Conflict(Key key, Optional<KeyNode> current) implements WriteOutcome {}
+    record Conflict(TreePath key, Optional<KeyNode> current) implements WriteOutcome {}
 
     /** The write was sent, but no response arrived. It may have been applied, or may be applied later. */
     record Unknown(EtcdException failure) implements WriteOutcome {}

@@ -1,9 +1,6 @@
 package io.e3fx.client.tree;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +22,7 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
     }
 
     @Override
-    public Stream<Key> prefixes() {
+    public Stream<TreePath> prefixes() {
         return Stream.concat(stored(this).map(DirectoryNode::key), Subtree.super.prefixes());
     }
 
@@ -39,11 +36,11 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
     }
 
     /** Lists the keys with their stored and implied directories from {@code top} down, each before its contents. */
-    public static List<KeyNode> of(Subtree subtree, Key top) {
+    public static List<KeyNode> of(Subtree subtree, TreePath top) {
         List<? extends KeyNode> listing = subtree instanceof DirectoryTree stored ? stored.listing : subtree.keys();
-        Map<Key, KeyNode> tree = new LinkedHashMap<>();
+        Map<TreePath, KeyNode> tree = new LinkedHashMap<>();
         for (KeyNode node : listing) {
-            for (Key ancestor : node.key().ancestors()) {
+            for (TreePath ancestor : node.key().ancestors()) {
                 if (ancestor.isAtOrBelow(top)) {
                     tree.computeIfAbsent(ancestor, DirectoryNode::new);
                 }

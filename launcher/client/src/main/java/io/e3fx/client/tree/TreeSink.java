@@ -1,8 +1,6 @@
 package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Scan;
 
 /** A sink that also wants the directories of a store that has them. A v3 scan reports none. */
 public interface TreeSink extends Scan.Sink {
@@ -21,5 +19,5 @@ public interface TreeSink extends Scan.Sink {
     default void directory(DirectoryNode directory) throws EtcdException {}
 
     /** Reports that the entries at a path are incomplete, and why. */
-    default void omitted(Key path, Omission omission) {}
+    default void omitted(TreePath path, Omission omission) {}
 }

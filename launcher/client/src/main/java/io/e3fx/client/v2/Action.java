@@ -1,6 +1,6 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -20,7 +20,7 @@ final class BoundedCount implements Listing {
     static final int MAX_DIRECTORIES = 50;
 
     private final V2Client member;
-    private final Queue<Key> unread = new ArrayDeque<>();
+    private final Queue<TreePath> unread = new ArrayDeque<>();
     private int directories;
     private int keys;
     private boolean isComplete = true;
@@ -30,7 +30,7 @@ final class BoundedCount implements Listing {
         this.member = member;
     }
 
-    KeyCount count(Key top) throws EtcdException, InterruptedException {
+    KeyCount count(TreePath top) throws EtcdException, InterruptedException {
         try {
             read(top);
             while (!unread.isEmpty()) {
@@ -42,7 +42,7 @@ final class BoundedCount implements Listing {
         return new KeyCount(keys, isComplete ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST);
     }
 
-    private void readBelow(Key directory) throws EtcdException, InterruptedException {
+    private void readBelow(TreePath directory) throws EtcdException, InterruptedException {
         try {
             read(directory);
         } catch (RejectedException _) {
@@ -50,7 +50,7 @@ final class BoundedCount implements Listing {
         }
     }
 
-    private void read(Key directory) throws EtcdException, InterruptedException {
+    private void read(TreePath directory) throws EtcdException, InterruptedException {
         try {
             var _ = member.list(directory, this);
         } catch (RejectedException rejected) {

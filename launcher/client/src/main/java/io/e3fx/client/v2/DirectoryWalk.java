@@ -2,17 +2,17 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,10 +40,10 @@ public final class DirectoryWalk {
         if (scan.mode() == Scan.Mode.PREFIX_IN_SMALL_PAGES || scan.mode() == Scan.Mode.NAMES) {
             throw new IllegalArgumentException("the v2 API cannot read by prefix");
         }
-        for (Key top : scan.paths()) {
-            Deque<Key> unread = new ArrayDeque<>(List.of(top));
+        for (TreePath top : scan.paths()) {
+            Deque<TreePath> unread = new ArrayDeque<>(List.of(top));
             while (!unread.isEmpty()) {
-                Key next = unread.pop();
+                TreePath next = unread.pop();
                 visit(next, next.equals(top), scan, sink).forEach(unread::push);
                 sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, unread.isEmpty()));
             }
@@ -52,7 +52,7 @@ public final class DirectoryWalk {
     }
 
     /** Implements {@link KeyAccess#subtree}. Fails if any part is unreadable. */
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         SubtreeCollector collector = new SubtreeCollector(path, bounds, progress);
         Scan.Coverage coverage = read(Scan.subtree(path), collector);
@@ -67,7 +67,7 @@ public final class DirectoryWalk {
     }
 
     /** Reports one node and its children. Returns the subdirectories in reverse visiting order. */
-    private List<Key> visit(Key path, boolean isTop, Scan scan, Scan.Sink sink)
+    private List<TreePath> visit(TreePath path, boolean isTop, Scan scan, Scan.Sink sink)
             throws EtcdException, InterruptedException {
         boolean isBelow = scan.mode() == Scan.Mode.BELOW;
         Response response = new Response(sink, scan.wantsValues());
@@ -97,7 +97,7 @@ public final class DirectoryWalk {
         return isBelow ? response.directories.reversed() : response.directories;
     }
 
-    private Optional<KeyNode> list(Key path, Response response, boolean skipsUnreadable)
+    private Optional<KeyNode> list(TreePath path, Response response, boolean skipsUnreadable)
             throws EtcdException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -131,7 +131,7 @@ public final class DirectoryWalk {
     private static final class Response implements Listing {
         private final Scan.Sink sink;
         private final boolean wantsValues;
-        private final List<Key> directories = new ArrayList<>();
+        private final List<TreePath> directories = new ArrayList<>();
         private boolean isEmpty = true;
 
         Response(Scan.Sink sink, boolean wantsValues) {

@@ -1,9 +1,9 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
+import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,7 +160,14 @@ public final class KeysCodec {
 
         V2Node build() {
             return new V2Node(
-                    Key.of(key), value.map(Bytes::of), directory, expiration, ttl, nodes, modRevision, createRevision);
+                    TreePath.of(key),
+                    value.map(Bytes::of),
+                    directory,
+                    expiration,
+                    ttl,
+                    nodes,
+                    modRevision,
+                    createRevision);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.Watch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

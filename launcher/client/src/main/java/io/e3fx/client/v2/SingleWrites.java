@@ -1,12 +1,12 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ final class SingleWrites {
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
 
     /** The directories that still contain something that was to be deleted. */
-    private final Set<Key> occupied = ConcurrentHashMap.newKeySet();
+    private final Set<TreePath> occupied = ConcurrentHashMap.newKeySet();
 
     SingleWrites(KeyAccess keys, BooleanSupplier isStopped, Mutation.Listener listener) {
         this.keys = keys;

@@ -1,13 +1,13 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.kv.Subtree.Bounds;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.Subtree.Bounds;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,15 +17,15 @@ import java.util.function.IntConsumer;
 
 /** Collects the keys and directories of a walk, within bounds. Used once, by one thread. */
 final class SubtreeCollector implements TreeSink {
-    private final Key top;
+    private final TreePath top;
     private final Bounds bounds;
     private final IntConsumer progress;
     private final List<KeyNode> nodes = new ArrayList<>();
-    private final Set<Key> deleted = new HashSet<>();
+    private final Set<TreePath> deleted = new HashSet<>();
     private long valueBytes;
     private int pageStart;
 
-    SubtreeCollector(Key top, Bounds bounds, IntConsumer progress) {
+    SubtreeCollector(TreePath top, Bounds bounds, IntConsumer progress) {
         this.top = top;
         this.bounds = bounds;
         this.progress = progress;
@@ -51,7 +51,7 @@ final class SubtreeCollector implements TreeSink {
     }
 
     @Override
-    public void omitted(Key path, TreeSink.Omission omission) {
+    public void omitted(TreePath path, TreeSink.Omission omission) {
         if (omission == TreeSink.Omission.DELETED) {
             deleted.add(path);
         }

@@ -5,7 +5,6 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
@@ -20,16 +19,17 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Transport;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -121,7 +121,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Reads an entry from the responding member's own store, without a quorum. */
-    public Reply<KeyNode> readSerializable(Key key) throws EtcdException, InterruptedException {
+    public Reply<KeyNode> readSerializable(TreePath key) throws EtcdException, InterruptedException {
         return get(key.bytes().text()).map(V2Node::entry);
     }
 
@@ -131,7 +131,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Reads a key, or a directory whose children are streamed to the listing. */
-    Reply<V2Node> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    Reply<V2Node> list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return failover.execute(Request.ofDirectory(Request.Method.GET, requestPath(directory)), response -> {
             listing.begin();
             return response.json(
@@ -140,7 +140,7 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException {
+    public Reply<Boolean> exists(TreePath key) throws EtcdException, InterruptedException {
         return failover.execute(
                 Request.ofDirectory(Request.Method.HEAD, requestPath(key)), status -> status == NOT_FOUND, response -> {
                     response.text();
@@ -149,19 +149,19 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
+    public long newestIndex(TreePath directory) throws EtcdException, InterruptedException {
         return probe(directory).etcdIndex().orElse(0);
     }
 
     @Override
-    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
+    public Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException {
         Reply<Boolean> before = probe(directory);
         KeyCount count = new BoundedCount(via(before.endpoint())).count(directory);
         return before.map(_ -> count);
     }
 
     /** Sends a cheap request for a key that is unlikely to exist. A HEAD of the directory would make etcd list it. */
-    private Reply<Boolean> probe(Key directory) throws EtcdException, InterruptedException {
+    private Reply<Boolean> probe(TreePath directory) throws EtcdException, InterruptedException {
         return exists(directory.child("_index"));
     }
 
@@ -284,8 +284,8 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException {
-        WatchStream stream = stream(Watch.subtree(Key.of(requestPath(directory))));
+    public WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException {
+        WatchStream stream = stream(Watch.subtree(TreePath.of(requestPath(directory))));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }
 
@@ -404,7 +404,7 @@ public final class V2Client implements ClusterClient {
      * Adds a trailing slash to the connection's directory: a role for {@code /app/*} may read {@code /app/}, but not
      * {@code /app}.
      */
-    private String requestPath(Key key) {
+    private String requestPath(TreePath key) {
         String prefix = key.prefix().text();
         return prefix.equals(transport.directory()) ? prefix : key.bytes().text();
     }

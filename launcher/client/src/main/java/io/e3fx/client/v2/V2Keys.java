@@ -4,28 +4,28 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,12 +54,12 @@ final class V2Keys implements KeyAccess {
 
     /** The same as {@link #findInTree}, because v2 reads keys and directories with the same request. */
     @Override
-    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
         return findInTree(key);
     }
 
     @Override
-    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         try {
             Reply<V2Node> reply = retries.read(() -> client.list(directory, listing));
             return new Lookup(
@@ -73,7 +73,7 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         return new DirectoryWalk(this).subtree(path, bounds, progress);
     }
@@ -84,13 +84,13 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
         Reply<KeyCount> reply = client.count(directory);
         return new Counted(reply.value(), reply.etcdIndex().orElse(0));
     }
 
     @Override
-    public List<KeyEntry> readAll(List<Key> keys) {
+    public List<KeyEntry> readAll(List<TreePath> keys) {
         return List.of();
     }
 
@@ -172,7 +172,7 @@ final class V2Keys implements KeyAccess {
      * Converts a failed guard to a conflict. Returns empty for any other error, or if the conflicting entry cannot be
      * read.
      */
-    private Optional<WriteOutcome> conflict(Key key, EtcdError error) {
+    private Optional<WriteOutcome> conflict(TreePath key, EtcdError error) {
         try {
             if (isMissing(error)) {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));

@@ -1,7 +1,7 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 
 /** The v2 API's rules for names. */
 public final class V2Names {
@@ -10,7 +10,7 @@ public final class V2Names {
     private V2Names() {}
 
     /** Whether v2 stores the key under exactly this name, which must be an absolute, normalized path in UTF-8. */
-    public static boolean isValid(Key key) {
+    public static boolean isValid(TreePath key) {
         String path = key.bytes().text() + "/";
         return key.bytes().isText()
                 && path.startsWith("/")
@@ -20,12 +20,12 @@ public final class V2Names {
     }
 
     /** Whether listings omit the key, because its name begins with an underscore. */
-    public static boolean isHidden(Key key) {
+    public static boolean isHidden(TreePath key) {
         return key.name().startsWith(HIDDEN_PREFIX);
     }
 
     /** Whether the key or a directory above it is hidden. */
-    public static boolean isInHidden(Key key) {
+    public static boolean isInHidden(TreePath key) {
         return isHidden(key) || key.ancestors().stream().anyMatch(V2Names::isHidden);
     }
 }

@@ -1,10 +1,10 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param nodes the listed children, which exclude hidden ones (names beginning with {@code _})
  */
 public record V2Node(
-        Key key,
+        TreePath key,
         Optional<Bytes> value,
         boolean isDirectory,
         Optional<Instant> expiration,

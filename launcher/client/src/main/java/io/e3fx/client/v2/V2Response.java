@@ -2,7 +2,7 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

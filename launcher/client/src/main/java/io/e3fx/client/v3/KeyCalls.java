@@ -1,9 +1,9 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.Message;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.MessageJson;
@@ -20,18 +20,18 @@ public final class KeyCalls {
 
     private KeyCalls() {}
 
-    public static RawRequest read(Key path) {
+    public static RawRequest read(TreePath path) {
         return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(path.bytes())));
     }
 
     /** Reads all keys below a directory. */
-    public static RawRequest readBelow(Key directory) {
+    public static RawRequest readBelow(TreePath directory) {
         ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
     }
 
     /** Watches all keys below a directory, starting now. */
-    public static RawRequest watchBelow(Key directory) {
+    public static RawRequest watchBelow(TreePath directory) {
         ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         return request(
                 "watch",

@@ -3,14 +3,14 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Revisions.Changes;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.Revisions.Changes;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -77,7 +77,7 @@ final class RevisionReads {
         return responses;
     }
 
-    Changes deletedBy(Key directory) throws InterruptedException {
+    Changes deletedBy(TreePath directory) throws InterruptedException {
         try {
             List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(directory.prefix()))));
             if (!directory.isRoot()) {
@@ -101,7 +101,7 @@ final class RevisionReads {
         }
         List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
         Event.Type type = writes.getFirst().hasRequestPut() ? Event.Type.PUT : Event.Type.DELETE;
-        Key first = calls.path(ranges.getFirst().from());
+        TreePath first = calls.path(ranges.getFirst().from());
         try {
             return changes(ranges);
         } catch (EtcdException failure) {

@@ -1,10 +1,10 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.Compare;

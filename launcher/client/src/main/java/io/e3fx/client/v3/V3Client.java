@@ -3,7 +3,6 @@ package io.e3fx.client.v3;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
@@ -14,16 +13,17 @@ import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -53,7 +53,7 @@ import java.util.function.Consumer;
 
 /**
  * A client of etcd's v3 API, over gRPC. The API has no directories, so they are derived from the separators in keys
- * ({@link Key}), and revisions serve as indexes. A restricted user sees only the readable keys.
+ * ({@link TreePath}), and revisions serve as indexes. A restricted user sees only the readable keys.
  */
 public final class V3Client implements ClusterClient, KeyHistory {
 
@@ -64,7 +64,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     private final boolean ownsCalls;
 
     /** The directories that have been listed to callers. {@link ChangeStream} reports changes to them. */
-    private final Set<Key> directories;
+    private final Set<TreePath> directories;
 
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
         this(new V3Calls(endpoints, options));
@@ -89,7 +89,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
         this.ownsCalls = true;
     }
 
-    private V3Client(V3Calls calls, Set<Key> directories) {
+    private V3Client(V3Calls calls, Set<TreePath> directories) {
         this.calls = calls;
         this.directories = directories;
         this.ownsCalls = false;
@@ -148,7 +148,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * Returns key access that reloads the user's permissions before each listing of {@code top}, and runs {@code
      * permissionsChanged} if they have changed.
      */
-    public KeyAccess keys(Key top, Runnable permissionsChanged) {
+    public KeyAccess keys(TreePath top, Runnable permissionsChanged) {
         return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
     }
 
@@ -164,7 +164,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public Coverage past(Key path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    public Coverage past(TreePath path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
         Reply<?> now = calls.call(V3Method.RANGE, calls.query());
@@ -173,7 +173,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public WatchStream follow(Key path, long since) throws EtcdException, InterruptedException {
+    public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         if (since > 0 && readable.size() > 1) {
             // Ranges are watched independently, so the last event of one range is not a safe resume point for the
@@ -303,7 +303,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public Reply<Boolean> exists(Key path) throws EtcdException, InterruptedException {
+    public Reply<Boolean> exists(TreePath path) throws EtcdException, InterruptedException {
         boolean isRoot = path.isRoot();
         List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
@@ -317,7 +317,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /** Reads one key from the responding member's own store, without a quorum and without its TTL. */
-    public Reply<Optional<KeyNode>> readSerializable(Key key) throws EtcdException, InterruptedException {
+    public Reply<Optional<KeyNode>> readSerializable(TreePath key) throws EtcdException, InterruptedException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(Pairs.bytes(key.bytes()))
                 .setSerializable(true)
@@ -327,13 +327,13 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
-        return exists(Key.ROOT).etcdIndex().orElse(0);
+    public long newestIndex(TreePath directory) throws EtcdException, InterruptedException {
+        return exists(TreePath.ROOT).etcdIndex().orElse(0);
     }
 
     @Override
-    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
-        Reply<Boolean> before = exists(Key.ROOT);
+    public Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException {
+        Reply<Boolean> before = exists(TreePath.ROOT);
         V3Calls member = calls.via(before.endpoint());
         long keys = 0;
         ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));

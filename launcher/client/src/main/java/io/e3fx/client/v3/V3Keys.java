@@ -3,23 +3,23 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.range.RangeReader;
@@ -50,16 +50,21 @@ final class V3Keys implements KeyAccess, Revisions {
     private final V3Client client;
     private final V3Calls calls;
     /** Receives the listed directories; {@link ChangeStream} reports their changes. */
-    private final Set<Key> directories;
+    private final Set<TreePath> directories;
 
     private final Retries retries;
 
-    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(Key, Runnable)}. */
-    private final Optional<Key> top;
+    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(TreePath, Runnable)}. */
+    private final Optional<TreePath> top;
 
     private final Runnable permissionsChanged;
 
-    V3Keys(V3Client client, Set<Key> directories, Retries retries, Optional<Key> top, Runnable permissionsChanged) {
+    V3Keys(
+            V3Client client,
+            Set<TreePath> directories,
+            Retries retries,
+            Optional<TreePath> top,
+            Runnable permissionsChanged) {
         this.top = top;
         this.permissionsChanged = permissionsChanged;
         this.client = client;
@@ -75,7 +80,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(key.bytes());
         return retries.read(() -> {
             if (calls.readableOf(ByteRange.only(name)).isEmpty()) {
@@ -95,7 +100,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return retries.read(() -> {
             if (top.equals(Optional.of(directory)) && client.refreshPermissions()) {
                 permissionsChanged.run();
@@ -110,7 +115,7 @@ final class V3Keys implements KeyAccess, Revisions {
         if (scan.mode() == Scan.Mode.ONE_REVISION) {
             ranges.pin();
         }
-        for (Key path : scan.paths()) {
+        for (TreePath path : scan.paths()) {
             switch (scan.mode()) {
                 case SUBTREE, ONE_REVISION -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).subtree();
                 case BELOW -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).below();
@@ -122,7 +127,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         List<KeyEntry> entries = new ArrayList<>();
         Scan.Coverage coverage = scan(Scan.subtree(path), new Scan.Sink() {
@@ -145,7 +150,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
         ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         List<ByteRange> readable = new ArrayList<>(calls.readableOf(below));
         KeyCount.Precision precision =
@@ -162,13 +167,13 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException {
         return retries.read(() -> readAllOnce(keys));
     }
 
-    private List<KeyEntry> readAllOnce(List<Key> keys) throws EtcdException, InterruptedException {
-        List<Key> readable = new ArrayList<>();
-        for (Key key : keys) {
+    private List<KeyEntry> readAllOnce(List<TreePath> keys) throws EtcdException, InterruptedException {
+        List<TreePath> readable = new ArrayList<>();
+        for (TreePath key : keys) {
             if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
                 readable.add(key);
             }
@@ -212,13 +217,13 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public long count(Key path) throws EtcdException, InterruptedException {
+    public long count(TreePath path) throws EtcdException, InterruptedException {
         return retries.read(() -> client.count(path).value().keys()
                 + (path.isRoot() ? 0 : readAllOnce(List.of(path)).size()));
     }
 
     @Override
-    public Changes deletedBy(Key path, long revision, Subtree.Bounds bounds) {
+    public Changes deletedBy(TreePath path, long revision, Subtree.Bounds bounds) {
         try {
             return readsAt(revision, bounds).deletedBy(path);
         } catch (InterruptedException _) {
@@ -231,7 +236,7 @@ final class V3Keys implements KeyAccess, Revisions {
         try {
             return readsAt(revision, bounds).changedBy(RawRequest.parse("POST", path, Optional.of(json)));
         } catch (InterruptedException _) {
-            return interrupted(Key.ROOT);
+            return interrupted(TreePath.ROOT);
         }
     }
 
@@ -239,7 +244,7 @@ final class V3Keys implements KeyAccess, Revisions {
         return new RevisionReads(calls, revision, bounds, retries);
     }
 
-    private static Changes interrupted(Key key) {
+    private static Changes interrupted(TreePath key) {
         Thread.currentThread().interrupt();
         return new Changes.Incomplete(Event.Type.DELETE, key, false);
     }
@@ -272,7 +277,7 @@ final class V3Keys implements KeyAccess, Revisions {
     private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
         while (true) {
             long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-            Key key = calls.path(Pairs.bytes(write.key().prefix())
+            TreePath key = calls.path(Pairs.bytes(write.key().prefix())
                     .concat(ByteString.copyFromUtf8(String.format(Locale.ROOT, "%020d", next))));
             WriteOutcome outcome = write(Write.create(key, write.value(), write.ttl()));
             if (!(outcome instanceof WriteOutcome.Conflict)) {

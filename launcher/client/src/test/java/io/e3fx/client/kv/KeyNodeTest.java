@@ -3,7 +3,7 @@ package io.e3fx.client.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class KeyNodeTest {
     @ValueSource(longs = {1, 0, -2})
     void reportsOneSecondTtlJustBeforeExpiry(@Nullable Long ttlSeconds) {
         KeyEntry node = new KeyEntry(
-                Key.of("/a"),
+                TreePath.of("/a"),
                 Optional.of(Bytes.of("v")),
                 Optional.of(Instant.EPOCH),
                 Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),

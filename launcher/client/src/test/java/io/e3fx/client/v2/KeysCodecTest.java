@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
+import io.e3fx.client.tree.TreePath;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,7 +80,7 @@ class KeysCodecTest {
             seen++;
         }
         assertThat(seen).isEqualTo(depth);
-        assertThat(node.key()).isEqualTo(Key.of("/leaf"));
+        assertThat(node.key()).isEqualTo(TreePath.of("/leaf"));
     }
 
     @Test
@@ -156,7 +156,7 @@ class KeysCodecTest {
 
     private static V2Node key(String key, String value, long modRevision, long createRevision) {
         return new V2Node(
-                Key.of(key),
+                TreePath.of(key),
                 Optional.of(Bytes.of(value)),
                 false,
                 Optional.empty(),
@@ -167,6 +167,7 @@ class KeysCodecTest {
     }
 
     private static V2Node directory(String key, List<V2Node> nodes, long index) {
-        return new V2Node(Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
+        return new V2Node(
+                TreePath.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
     }
 }

@@ -1,11 +1,11 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
@@ -36,7 +36,7 @@ public interface Destination {
     /**
      * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.
      */
-    int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;
+    int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /** Returns why a write was not applied; empty if the write is no longer needed. */
     default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {

@@ -3,14 +3,14 @@ package io.e3fx.keyspace.destination;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
         List<PlanItem<KeyEntry>> wanted =
                 sources.stream().flatMap(PlanSource::puts).toList();
-        List<Key> targets = wanted.stream().map(PlanItem::target).toList();
+        List<TreePath> targets = wanted.stream().map(PlanItem::target).toList();
         Map<Bytes, KeyEntry> existing = new HashMap<>();
         long bytes = 0;
         for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
@@ -60,11 +60,11 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     }
 
     @Override
-    public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
+    public int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException {
         return Math.toIntExact(revisions.count(path));
     }
 
-    public static TaskFailure ttlUnsupported(Key directory) {
+    public static TaskFailure ttlUnsupported(TreePath directory) {
         String message = "the v3 API supports a TTL only on keys, not on the directory " + directory;
         return new TaskFailure.Failed(
                 directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));

@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import java.util.stream.Stream;
 
 /** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
-public record PlanSource(Subtree subtree, Key top, Key target) {
+public record PlanSource(Subtree subtree, TreePath top, TreePath target) {
     /** Creates the plan item for an entry whose target has not been read yet. */
     public <S extends KeyNode> PlanItem<S> item(S entry) {
         return new PlanItem<>(entry, entry.key().moved(top, target), PlanItem.TargetState.FREE);

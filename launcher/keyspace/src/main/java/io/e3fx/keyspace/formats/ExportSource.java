@@ -2,11 +2,11 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
@@ -29,7 +29,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      */
     private static final long OWN_RANK = 1L << Integer.SIZE;
 
-    private final List<Key> selection;
+    private final List<TreePath> selection;
     private final char separator;
     private final boolean arrivesInKeyOrder;
     private final IntConsumer progress;
@@ -50,7 +50,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * @param arrivesInKeyOrder false if the keys already arrive in output order
      * @param progress receives the number of keys so far
      */
-    public ExportSource(List<Key> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
+    public ExportSource(List<TreePath> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
         this.selection = selection;
         this.separator = separator;
         this.arrivesInKeyOrder = arrivesInKeyOrder;
@@ -67,7 +67,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     @Override
     public void entry(KeyEntry node) {
 
-        Key key = node.key();
+        TreePath key = node.key();
         if (KeyEntry.isMarker(node)) {
             losses.add(Loss.MARKER, key.toString());
             return;
@@ -92,7 +92,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * Returns the sort key. Inverting the bytes reverses the order of siblings, but keeps a directory before its
      * subdirectories.
      */
-    private Bytes order(Key key) {
+    private Bytes order(TreePath key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
             selected++;
         }
@@ -105,7 +105,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     @Override
-    public void omitted(Key path, TreeSink.Omission omission) {
+    public void omitted(TreePath path, TreeSink.Omission omission) {
         switch (omission) {
             case EMPTY_DIRECTORY -> losses.add(Loss.EMPTY_DIRECTORY, path.toString());
             case DIRECTORY_TTL -> losses.add(Loss.TTL, path.toString());
@@ -155,13 +155,13 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * all keys have it.
      */
     private Bytes prefix() {
-        Key directory = selection.size() == 1 && !isOneKey ? selection.getFirst() : commonDirectory();
+        TreePath directory = selection.size() == 1 && !isOneKey ? selection.getFirst() : commonDirectory();
         return directory.isRoot() && haveLeadingSeparator ? Bytes.of(String.valueOf(separator)) : directory.prefix();
     }
 
-    private Key commonDirectory() {
-        Key directory = selection.getFirst().plain().parent();
-        for (Key key : selection) {
+    private TreePath commonDirectory() {
+        TreePath directory = selection.getFirst().plain().parent();
+        for (TreePath key : selection) {
             while (!key.isAtOrBelow(directory)) {
                 directory = directory.parent();
             }

@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,8 +25,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     /** The directory with this prefix. */
-    public Key top(Bytes prefix) {
-        return Key.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
+    public TreePath top(Bytes prefix) {
+        return TreePath.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
     }
 
     /**
@@ -35,24 +35,24 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * @param mayOmit tests whether a key that is missing from the file may still exist in the cluster that it was
      *     exported from
      */
-    public record Wanted(Subtree subtree, Predicate<Key> mayOmit, Losses losses) {}
+    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses) {}
 
     /**
      * Maps the entries of a file to keys in this cluster.
      *
      * @param top the destination directory
      */
-    public Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
+    public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
         Losses.Collector losses = new Losses.Collector();
         List<KeyEntry> keys = new ArrayList<>();
-        Set<Key> directories = new HashSet<>();
+        Set<TreePath> directories = new HashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = start.concat(entry.name());
             if (name.isEmpty()) {
                 losses.add(Loss.NAME, entry.name().toString());
             } else {
-                Key path = Key.of(name, separator);
+                TreePath path = TreePath.of(name, separator);
                 path.ancestors().stream()
                         .filter(above -> !above.isRoot())
                         .filter(above -> above.isAtOrBelow(top))
@@ -65,12 +65,12 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         return new Wanted(Subtree.of(keys), mayOmit(contents, start, top), losses.losses());
     }
 
-    private Predicate<Key> mayOmit(FileContents contents, Bytes start, Key top) {
+    private Predicate<TreePath> mayOmit(FileContents contents, Bytes start, TreePath top) {
         Losses losses = contents.losses();
-        List<Key> skipped = new ArrayList<>();
+        List<TreePath> skipped = new ArrayList<>();
         for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {
             List<String> names = losses.names().getOrDefault(loss, List.of());
-            names.forEach(name -> skipped.add(Key.of(start.concat(Bytes.of(name)), separator)));
+            names.forEach(name -> skipped.add(TreePath.of(start.concat(Bytes.of(name)), separator)));
             if (names.size() < losses.count(loss)) {
                 skipped.add(top);
             }
@@ -86,10 +86,10 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * Returns the prefix to prepend to absolute keys. If all keys are already in the directory, they keep their names.
      * Otherwise they are moved into it, without doubling the separator.
      */
-    private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, Key top) {
+    private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, TreePath top) {
         List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();
         if (top.isRoot()
-                || names.stream().allMatch(name -> Key.of(name, separator).isAtOrBelow(top))) {
+                || names.stream().allMatch(name -> TreePath.of(name, separator).isAtOrBelow(top))) {
             return Bytes.EMPTY;
         }
         return names.stream().allMatch(name -> name.indexOf(separator, 0) == 0)
@@ -97,7 +97,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 : prefix;
     }
 
-    private static KeyEntry node(Key path, FileEntry entry, Instant now) {
+    private static KeyEntry node(TreePath path, FileEntry entry, Instant now) {
         return new KeyEntry(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
@@ -23,7 +23,7 @@ public sealed interface DeleteCount {
     record AtLeast(int entries) implements DeleteCount {}
 
     /** The user may not read part of the directory, so etcd rejects the whole range. */
-    record PartlyUnreadable(Key directory, KeyRange first) implements DeleteCount {}
+    record PartlyUnreadable(TreePath directory, KeyRange first) implements DeleteCount {}
 
     /** Blocks. Stops at the first directory that cannot be counted exactly. */
     static DeleteCount of(KeyAccess access, List<Write> deletes) throws EtcdException, InterruptedException {
@@ -31,7 +31,7 @@ public sealed interface DeleteCount {
         int directories = 0;
         boolean isUndoable = true;
         for (Write delete : deletes) {
-            DeleteCount count = delete instanceof Write.DeletePrefix(Key directory, OptionalLong maxRevision)
+            DeleteCount count = delete instanceof Write.DeletePrefix(TreePath directory, OptionalLong maxRevision)
                     ? of(access, directory, maxRevision.orElse(Long.MAX_VALUE))
                     : new Exact(1, 0, true);
             if (!(count instanceof Exact exact)) {
@@ -48,7 +48,7 @@ public sealed interface DeleteCount {
      * Counts the keys in a directory. If the directory is small enough for its delete to be undone, keys written after
      * {@code maxRevision} are not counted. Blocks.
      */
-    private static DeleteCount of(KeyAccess keys, Key directory, long maxRevision)
+    private static DeleteCount of(KeyAccess keys, TreePath directory, long maxRevision)
             throws EtcdException, InterruptedException {
         Subtree.Bounds undoable = JournalLimits.defaults().captured();
         Optional<Revisions> revisions = keys.revisions();

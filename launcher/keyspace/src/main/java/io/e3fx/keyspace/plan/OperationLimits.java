@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
 import io.e3fx.keyspace.formats.FileLimits;
 
 /**

@@ -2,13 +2,13 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
@@ -109,7 +109,7 @@ public record Plan(
     }
 
     /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
-    Plan only(Set<Key> keys, List<KeyEntry> deleted) {
+    Plan only(Set<TreePath> keys, List<KeyEntry> deleted) {
         return new Plan(
                 kind,
                 List.of(),
@@ -215,7 +215,7 @@ public record Plan(
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */
-    public List<Key> corrupt() {
+    public List<TreePath> corrupt() {
         return puts().stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())

@@ -2,17 +2,17 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -185,8 +185,8 @@ public final class PlanRun implements Job {
         }
     }
 
-    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
-        Map<Key, Integer> counts = new HashMap<>();
+    private Map<TreePath, Integer> keyCounts(List<Write> deletes, MutationTask task) {
+        Map<TreePath, Integer> counts = new HashMap<>();
         for (Write delete : deletes) {
             try {
                 if (delete instanceof Write.DeletePrefix && !task.isOver()) {
@@ -222,7 +222,7 @@ public final class PlanRun implements Job {
     }
 
     /** Reads the keys under a modified prefix. If that yields no keys, reports the reason. */
-    private List<KeyEntry> currentKeys(Key path, MutationTask task) {
+    private List<KeyEntry> currentKeys(TreePath path, MutationTask task) {
         try {
             List<KeyEntry> current = keys.subtree(path, limits.planned(), _ -> checkRunning(task))
                     .keys();

@@ -2,13 +2,13 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -177,7 +177,7 @@ public final class Planner {
         Instant now = clock.instant();
         FileContents contents = KeyFiles.read(file, naming.separator());
         Bytes prefix = naming.prefix(directory);
-        Key top = naming.top(prefix);
+        TreePath top = naming.top(prefix);
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
         return compare(
                 Transfer.to(Transfer.Kind.IMPORT, top, top),
@@ -191,22 +191,24 @@ public final class Planner {
     public Differences compareDirectory(KeyAccess source, Transfer.Kind kind, Transfer.Route route, Scope scope)
             throws EtcdException, InterruptedException {
         Subtree wanted = read(source, route.source(), bounds, _ -> {});
-        Predicate<Key> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
+        Predicate<TreePath> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
                 || (wanted.omitsHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
         return compare(new Transfer(kind, List.of(route)), wanted, mayOmit, Losses.NONE, scope);
     }
 
     /** Compares paths of a snapshot with the same paths in this keyspace. */
-    public Differences compareSnapshot(KeyAccess snapshot, List<Key> paths) throws EtcdException, InterruptedException {
+    public Differences compareSnapshot(KeyAccess snapshot, List<TreePath> paths)
+            throws EtcdException, InterruptedException {
         return compareInPlace(snapshot, Transfer.Kind.FROM_SNAPSHOT, paths);
     }
 
     /** Compares paths at an earlier revision, whose TTLs are unknown, with the same paths in this keyspace. */
-    public Differences compareRevision(KeyAccess past, List<Key> paths) throws EtcdException, InterruptedException {
+    public Differences compareRevision(KeyAccess past, List<TreePath> paths)
+            throws EtcdException, InterruptedException {
         return compareInPlace(past, Transfer.Kind.RESTORE, paths);
     }
 
-    private Differences compareInPlace(KeyAccess source, Transfer.Kind kind, List<Key> paths)
+    private Differences compareInPlace(KeyAccess source, Transfer.Kind kind, List<TreePath> paths)
             throws EtcdException, InterruptedException {
         Transfer transfer = new Transfer(
                 kind, paths.stream().map(path -> new Transfer.Route(path, path)).toList());
@@ -216,7 +218,8 @@ public final class Planner {
     /**
      * Compares the wanted keys with this keyspace. {@code mayOmit} matches keys that {@code wanted} may have missed.
      */
-    private Differences compare(Transfer transfer, Subtree wanted, Predicate<Key> mayOmit, Losses losses, Scope scope)
+    private Differences compare(
+            Transfer transfer, Subtree wanted, Predicate<TreePath> mayOmit, Losses losses, Scope scope)
             throws EtcdException, InterruptedException {
         Plan plan = plan(transfer, new WantedEntries(List.of(wanted), List.of()));
         if (scope == Scope.SOURCE_ONLY) {
@@ -238,7 +241,7 @@ public final class Planner {
         }
     }
 
-    private static Subtree read(KeyAccess source, Key top, Subtree.Bounds bounds, IntConsumer progress)
+    private static Subtree read(KeyAccess source, TreePath top, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         Subtree tree = source.subtree(top, bounds, progress);
         bounds.check(tree.size(top), tree.valueBytes());

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,14 +27,14 @@ public record Transfer(Kind kind, List<Route> routes) {
     }
 
     /** A source key or subtree, and its new path. */
-    public record Route(Key source, Key target) {
+    public record Route(TreePath source, TreePath target) {
 
         /**
          * Whether the source of the given target key may lie in one of the ranges. The key must be at or below the
          * target.
          */
-        public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
-            Key origin = key.moved(/* source= */ target, /* target= */ source);
+        public boolean mayComeFrom(TreePath key, List<KeyRange> ranges) {
+            TreePath origin = key.moved(/* source= */ target, /* target= */ source);
             // In these cases several source keys can map to the same target, so the origin is uncertain.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
             return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));
@@ -62,7 +62,7 @@ public record Transfer(Kind kind, List<Route> routes) {
      *
      * @param separator the destination's separator
      */
-    public static Transfer into(Kind kind, List<Key> sources, Key directory, char separator) {
+    public static Transfer into(Kind kind, List<TreePath> sources, TreePath directory, char separator) {
         return new Transfer(
                 kind,
                 outermost(sources).stream()
@@ -71,14 +71,14 @@ public record Transfer(Kind kind, List<Route> routes) {
     }
 
     /** Transfers one key or directory to the given path. */
-    public static Transfer to(Kind kind, Key source, Key target) {
+    public static Transfer to(Kind kind, TreePath source, TreePath target) {
         return new Transfer(kind, List.of(new Route(source, target)));
     }
 
     /** Returns the paths that are not nested in another of the given paths. */
-    public static List<Key> outermost(List<Key> paths) {
-        List<Key> roots = new ArrayList<>();
-        for (Key path : paths.stream().distinct().sorted().toList()) {
+    public static List<TreePath> outermost(List<TreePath> paths) {
+        List<TreePath> roots = new ArrayList<>();
+        for (TreePath path : paths.stream().distinct().sorted().toList()) {
             if (roots.stream().noneMatch(above -> path.isAtOrBelow(above))) {
                 roots.add(path);
             }
@@ -90,8 +90,8 @@ public record Transfer(Kind kind, List<Route> routes) {
      * Returns why the transfer is impossible; empty if it is possible. A key may move below its own name ({@code /a} to
      * {@code /a/b}), but a directory may not.
      */
-    public Optional<Fault> fault(Predicate<Key> isDirectory) {
-        Set<Key> targets = new HashSet<>();
+    public Optional<Fault> fault(Predicate<TreePath> isDirectory) {
+        Set<TreePath> targets = new HashSet<>();
         for (Route route : routes) {
             if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);

@@ -2,12 +2,12 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.GuardedWrites;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,8 @@ public final class TtlRequests {
     }
 
     /** Reads up to {@link #MAX_PROBED_PATHS} paths, stopping at the first that has a TTL or a lease. Blocks. */
-    public static Expiring firstExpiring(KeyAccess keys, List<Key> paths) throws EtcdException, InterruptedException {
+    public static Expiring firstExpiring(KeyAccess keys, List<TreePath> paths)
+            throws EtcdException, InterruptedException {
         int count = Math.min(paths.size(), MAX_PROBED_PATHS);
         for (int i = 0; i < count; i++) {
             Optional<KeyNode> expiring = keys.findInTree(paths.get(i)).filter(KeyNode::expires);

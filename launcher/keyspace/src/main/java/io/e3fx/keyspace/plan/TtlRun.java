@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
@@ -48,14 +48,19 @@ public final class TtlRun implements Job {
     }
 
     private final KeyAccess keys;
-    private final List<Key> paths;
+    private final List<TreePath> paths;
     private final Change change;
     private final Notice notice;
     private final OperationLimits limits;
     private final Scheduler clock;
 
     public TtlRun(
-            KeyAccess keys, List<Key> paths, Change change, Notice notice, OperationLimits limits, Scheduler clock) {
+            KeyAccess keys,
+            List<TreePath> paths,
+            Change change,
+            Notice notice,
+            OperationLimits limits,
+            Scheduler clock) {
         this.keys = keys;
         this.paths = List.copyOf(paths);
         this.change = change;
@@ -67,7 +72,7 @@ public final class TtlRun implements Job {
     @Override
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        Map<Key, KeyNode> found = new ConcurrentHashMap<>();
+        Map<TreePath, KeyNode> found = new ConcurrentHashMap<>();
         InFlight.each(clock, paths, limits.requestsInFlight(), task::isOver, path -> {
             try {
                 keys.findInTree(path)

@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -32,7 +32,7 @@ public final class FileImportPlanner {
     /** Folders nested more deeply are unlikely to be meant for import, and are skipped. */
     private static final int MAX_DEPTH = 16;
 
-    private final Map<Key, Path> files = new LinkedHashMap<>();
+    private final Map<TreePath, Path> files = new LinkedHashMap<>();
 
     private final OperationLimits limits;
 
@@ -46,10 +46,10 @@ public final class FileImportPlanner {
         for (Path file : dropped) {
             Path name = file.getFileName();
             if (name != null && !files.containsValue(file)) {
-                Key key = Key.ROOT.child(name.toString());
+                TreePath key = TreePath.ROOT.child(name.toString());
                 if (files.containsKey(key)) {
                     // Two files have the same name. Keep both, so that the transfer is rejected with SAME_NAME.
-                    key = Key.ROOT
+                    key = TreePath.ROOT
                             .child(String.valueOf(file.toAbsolutePath().getParent()))
                             .child(name.toString());
                 }
@@ -59,7 +59,7 @@ public final class FileImportPlanner {
     }
 
     /** Returns the key name of each file, with a leading slash. A repeated name is qualified by its folder. */
-    public List<Key> names() {
+    public List<TreePath> names() {
         return List.copyOf(files.keySet());
     }
 
@@ -87,7 +87,7 @@ public final class FileImportPlanner {
         return new WantedEntries(sources, omitted);
     }
 
-    private void add(Path file, Key key, int depth, List<KeyNode> listing) {
+    private void add(Path file, TreePath key, int depth, List<KeyNode> listing) {
         if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
             return;
         }

@@ -1,10 +1,10 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
@@ -25,7 +25,7 @@ import java.util.Optional;
 public record Change(
         Instant at,
         Event.Type type,
-        Key key,
+        TreePath key,
         Optional<KeyNode> before,
         Optional<KeyNode> after,
         long modRevision,
@@ -102,7 +102,7 @@ public record Change(
     }
 
     /** Creates the change for a raw request whose outcome is unknown. */
-    static Change unknown(Event.Type type, Key key, Instant at) {
+    static Change unknown(Event.Type type, TreePath key, Instant at) {
         return new Change(
                 at, type, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
     }

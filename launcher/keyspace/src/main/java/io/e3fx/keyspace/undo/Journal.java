@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.tree.Subtree;
 
 /**
  * Limits on the undo history. Immutable.

@@ -1,23 +1,23 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Revisions.Changes;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Revisions;
+import io.e3fx.client.tree.Revisions.Changes;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
@@ -100,17 +100,17 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
         return keys.get(key);
     }
 
     @Override
-    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return keys.list(directory, listing);
     }
 
     @Override
-    public Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         return keys.subtree(path, bounds, progress);
     }
@@ -126,12 +126,12 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
         return keys.countBelow(directory);
     }
 
     @Override
-    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<TreePath> wanted) throws EtcdException, InterruptedException {
         return keys.readAll(wanted);
     }
 
@@ -272,7 +272,7 @@ public final class JournaledKeys implements KeyAccess {
         return switch (changes) {
             case Changes.Complete(List<Event> events) ->
                 events.stream().map(event -> Change.of(event, now)).toList();
-            case Changes.Incomplete(Event.Type type, Key key, boolean isTooLarge) ->
+            case Changes.Incomplete(Event.Type type, TreePath key, boolean isTooLarge) ->
                 List.of(new Change(
                         now,
                         type,
@@ -302,10 +302,10 @@ public final class JournaledKeys implements KeyAccess {
         private final Mutation mutation;
         private final Mutation.Listener next;
         private final long firstGroup;
-        private final Map<Key, DirectoryCapture> captures = new ConcurrentHashMap<>();
+        private final Map<TreePath, DirectoryCapture> captures = new ConcurrentHashMap<>();
 
         Recorder(Mutation mutation, Mutation.Listener next) {
-            Key first = mutation.groups().getFirst().writes().getFirst().key();
+            TreePath first = mutation.groups().getFirst().writes().getFirst().key();
             this.entry = target.orElseGet(() ->
                     new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
             this.mutation = mutation;

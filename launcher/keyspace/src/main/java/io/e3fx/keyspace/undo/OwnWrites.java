@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class OwnWrites {
      */
     static final int MAX_ENTRIES = 10_000;
 
-    private record Written(Key key, TaskLabel.Activity activity) {}
+    private record Written(TreePath key, TaskLabel.Activity activity) {}
 
     private final int maxEntries;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public final class OwnWrites {
 
     /** Records that this app made all changes at the given v3 revision. */
     void noteAll(long revision, TaskLabel.Activity activity) {
-        note(revision, new Written(Key.ROOT, activity));
+        note(revision, new Written(TreePath.ROOT, activity));
     }
 
     private synchronized void note(long index, Written written) {
@@ -50,7 +50,7 @@ public final class OwnWrites {
     }
 
     /** Returns the activity of this app that changed the key or an ancestor directory at the given revision, if any. */
-    public synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
+    public synchronized Optional<TaskLabel.Activity> activity(TreePath key, long modRevision) {
         return Optional.ofNullable(newest.get(modRevision))
                 .filter(written -> key.isAtOrBelow(written.key()))
                 .map(Written::activity);

@@ -2,9 +2,9 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.keyspace.task.UndoRejection;
 import java.time.Duration;
 import java.time.Instant;

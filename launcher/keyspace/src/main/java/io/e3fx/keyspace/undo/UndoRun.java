@@ -3,14 +3,14 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
@@ -51,7 +51,7 @@ public final class UndoRun implements Job {
     }
 
     /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
-    public static List<Key> corrupt(JournalEntry entry, Direction direction) {
+    public static List<TreePath> corrupt(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isPending(item, direction))
                 .map(JournalEntry.Item::change)
@@ -226,7 +226,7 @@ public final class UndoRun implements Job {
     }
 
     /** Reads a key. An interrupt is converted to a failure, so that the task stops but still produces its report. */
-    private Optional<KeyNode> read(Key key) throws EtcdException {
+    private Optional<KeyNode> read(TreePath key) throws EtcdException {
         try {
             return keys.get(key);
         } catch (InterruptedException _) {

@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.UndoRejection;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> reje
     }
 
     /** Reads the directory's contents. Blocks. If the read fails, the delete can proceed but cannot be undone. */
-    public static DirectoryCapture read(KeyAccess keys, Key directory, Subtree.Bounds bounds) {
+    public static DirectoryCapture read(KeyAccess keys, TreePath directory, Subtree.Bounds bounds) {
         try {
             return new DirectoryCapture(
                     DirectoryTree.of(keys.subtree(directory, bounds, _ -> {}), directory)

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
 import java.util.Optional;
 
 /** What a write did to a v2 directory. */

@@ -1,14 +1,14 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -35,13 +35,13 @@ public final class DirectoryWrites {
         return path(node).map(DirectoryWrite.Delete::new);
     }
 
-    private static Optional<Key> path(KeyNode node) {
+    private static Optional<TreePath> path(KeyNode node) {
         return node instanceof DirectoryNode ? Optional.of(node.key()) : Optional.empty();
     }
 
     /** Returns the failure for an error that only v2 reports. */
     public static Optional<TaskFailure> failure(Mutation.Step failed) {
-        Key key = failed.write().key();
+        TreePath key = failed.write().key();
         return switch (errorCode(failed.outcome())) {
             case ErrorCode.KEY_EXISTS -> Optional.of(new TaskFailure.Exists(key));
             case ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of(new TaskFailure.HiddenKeysRemain(key));

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 
 /** Identifies the hidden keys, which the v2 API omits from listings and watches. */
@@ -10,12 +10,12 @@ public final class HiddenKeys {
     private HiddenKeys() {}
 
     /** Whether a recursive v2 listing of the directory omits the key, which must lie below that directory. */
-    public static boolean isUnlisted(Key directory, Key key) {
+    public static boolean isUnlisted(TreePath directory, TreePath key) {
         return !key.bytes().equals(directory.bytes()) && (V2Names.isHidden(key) || isUnlisted(directory, key.parent()));
     }
 
     /** Whether a watch of the root omits the changes to the key. Always false for v3. */
-    public static boolean isUnwatched(KeyAccess keys, Key key) {
+    public static boolean isUnwatched(KeyAccess keys, TreePath key) {
         return keys.revisions().isEmpty() && V2Names.isInHidden(key);
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
 

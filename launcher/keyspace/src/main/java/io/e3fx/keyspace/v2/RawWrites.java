@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Event;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Response;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public final class RawWrites {
         return write.method().equals("DELETE") ? Event.Type.DELETE : Event.Type.PUT;
     }
 
-    public static Key key(RawRequest write) {
-        return Key.of(write.path().substring(KEYS.length()));
+    public static TreePath key(RawRequest write) {
+        return TreePath.of(write.path().substring(KEYS.length()));
     }
 }

@@ -2,16 +2,16 @@ package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
@@ -49,7 +49,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 .toList();
         List<PlanItem<DirectoryNode>> directories =
                 sources.stream().flatMap(V2Destination::directories).toList();
-        Map<Key, KeyNode> existing = existing(
+        Map<TreePath, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
         return new V2Targets(
                 puts.stream().map(item -> placed(item, existing)).toList(),
@@ -70,18 +70,18 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 .filter(item -> !item.target().isRoot());
     }
 
-    private static Set<Key> targets(Stream<? extends PlanItem<?>> items) {
+    private static Set<TreePath> targets(Stream<? extends PlanItem<?>> items) {
         return items.map(PlanItem::target).collect(Collectors.toSet());
     }
 
     /** Reads the existing targets, and any keys that occupy the path of a target's ancestor. */
-    private Map<Key, KeyNode> existing(List<PlanSource> sources, Set<Key> targets, Set<Key> directories)
+    private Map<TreePath, KeyNode> existing(List<PlanSource> sources, Set<TreePath> targets, Set<TreePath> directories)
             throws EtcdException, InterruptedException {
-        Deque<Key> unread = new ArrayDeque<>(sources.stream()
+        Deque<TreePath> unread = new ArrayDeque<>(sources.stream()
                 .map(PlanSource::target)
                 .filter(V2Names::isValid)
                 .toList());
-        Map<Key, KeyNode> existing = new HashMap<>();
+        Map<TreePath, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             Wanted inside = new Wanted(targets);
             list(unread.pop(), inside).ifPresent(found -> existing.put(found.key(), found));
@@ -96,12 +96,12 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     /** Returns the node at the path. If an ancestor of the path is a key rather than a directory, returns that key. */
-    private Optional<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
+    private Optional<KeyNode> list(TreePath path, Listing listing) throws EtcdException, InterruptedException {
         try {
             return keys.list(path, listing).node();
         } catch (RejectedException rejected) {
             EtcdError error = rejected.error();
-            Key above = Key.of(error.cause().orElse(""));
+            TreePath above = TreePath.of(error.cause().orElse(""));
             // Other rejections are reported when the target is written.
             return ErrorCode.of(error) == ErrorCode.NOT_A_DIRECTORY
                             && path.ancestors().contains(above)
@@ -110,8 +110,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
     }
 
-    private static <S extends KeyNode> PlanItem<S> placed(PlanItem<S> item, Map<Key, KeyNode> existing) {
-        Key target = item.target();
+    private static <S extends KeyNode> PlanItem<S> placed(PlanItem<S> item, Map<TreePath, KeyNode> existing) {
+        TreePath target = item.target();
         if (!V2Names.isValid(target)) {
             return item.blocked(Blocked.Reason.NAME);
         }
@@ -121,7 +121,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         if (item.source().value().filter(value -> !value.isText()).isPresent()) {
             return item.blocked(Blocked.Reason.BINARY);
         }
-        for (Key ancestor : target.ancestors()) {
+        for (TreePath ancestor : target.ancestors()) {
             KeyNode above = existing.get(ancestor);
             if (above != null && above instanceof KeyEntry) {
                 return item.blocked(Blocked.Reason.KEY, ancestor);
@@ -141,7 +141,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     @Override
-    public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
+    public int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException {
         return keys.subtree(path, COUNTED, progress).keys().size();
     }
 
@@ -155,10 +155,10 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     /** Collects only the children that are targets of the plan, because the directory may be very large. */
     private static final class Wanted implements Listing {
-        private final Set<Key> targets;
+        private final Set<TreePath> targets;
         private final List<KeyNode> children = new ArrayList<>();
 
-        Wanted(Set<Key> targets) {
+        Wanted(Set<TreePath> targets) {
             this.targets = targets;
         }
 

@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.Destination.Puts;
 import io.e3fx.keyspace.destination.Destination.Step;
@@ -57,9 +57,9 @@ public record V2Targets(
     }
 
     @Override
-    public Targets only(Set<Key> keys) {
+    public Targets only(Set<TreePath> keys) {
         List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
-        Set<Key> above = selected.stream()
+        Set<TreePath> above = selected.stream()
                 .flatMap(put -> put.target().ancestors().stream())
                 .collect(Collectors.toSet());
         return new V2Targets(selected, unreadable, PlanItem.writable(directories, above), areWritten);
@@ -87,7 +87,7 @@ public record V2Targets(
                 directories.stream().filter(isPossible).toList();
         List<PlanItem<DirectoryNode>> skipped =
                 directories.stream().filter(isPossible.negate()).toList();
-        Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
+        Set<TreePath> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
         Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
         // Report a skipped directory only if none of its contents are reported.
         skipped.stream()
@@ -98,7 +98,7 @@ public record V2Targets(
                                 () -> skip.accept(
                                         new TaskFailure.Expired(item.source().key()))));
         // A directory is not created if all of its contents are skipped.
-        Set<Key> needed =
+        Set<TreePath> needed =
                 ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
         List<Step> steps = new ArrayList<>();
         for (PlanItem<DirectoryNode> item : possible) {
@@ -118,7 +118,7 @@ public record V2Targets(
         return steps;
     }
 
-    private static Set<Key> ancestors(Stream<? extends PlanItem<?>> items) {
+    private static Set<TreePath> ancestors(Stream<? extends PlanItem<?>> items) {
         return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
     }
 }

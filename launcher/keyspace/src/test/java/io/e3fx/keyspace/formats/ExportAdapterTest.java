@@ -3,8 +3,8 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +57,9 @@ class ExportAdapterTest {
 
     @Test
     void exportsKeysInSameOrderAsEarlierReleases() throws Exception {
-        try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
-                Key key = name.equals("/a") ? Key.of(name).own() : Key.of(name);
+                TreePath key = name.equals("/a") ? TreePath.of(name).own() : TreePath.of(name);
                 source.entry(new KeyEntry(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
             assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.FLAT_JSON, '/'))))

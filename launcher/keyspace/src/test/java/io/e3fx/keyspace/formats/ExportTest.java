@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,9 +38,9 @@ class ExportTest {
 
     @Test
     void warnsOfLeaseWithUnknownTtl() {
-        try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
             source.entry(new KeyEntry(
-                    Key.of("/a"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1, 7, 1));
+                    TreePath.of("/a"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1, 7, 1));
             assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }

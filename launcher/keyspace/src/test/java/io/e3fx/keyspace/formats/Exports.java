@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ final class Exports {
     }
 
     static Export of(List<FileEntry> entries, FileFormat format, char separator) {
-        Key directory = Key.of(Bytes.of(separator + "d"), separator);
+        TreePath directory = TreePath.of(Bytes.of(separator + "d"), separator);
         try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
             for (FileEntry entry : entries) {
-                Key key = Key.of(directory.prefix().concat(entry.name()), separator);
+                TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
                 source.entry(new KeyEntry(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
             return ExportAdapter.fit(source, format, separator);

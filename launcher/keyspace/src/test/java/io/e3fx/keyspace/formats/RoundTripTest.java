@@ -3,7 +3,7 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -156,7 +156,7 @@ class RoundTripTest {
 
     /** Returns a slash for every second seed, and cycles through all separators for the other seeds. */
     private static char separator(int seed) {
-        return seed % 2 == 0 ? '/' : Key.SEPARATORS.charAt(seed / 2 % Key.SEPARATORS.length());
+        return seed % 2 == 0 ? '/' : TreePath.SEPARATORS.charAt(seed / 2 % TreePath.SEPARATORS.length());
     }
 
     private static List<FileEntry> entries(int seed) {

@@ -2,7 +2,7 @@ package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Transfer.Fault;
 import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.plan.Transfer.Route;
@@ -13,30 +13,39 @@ class TransferTest {
 
     @Test
     void transferIntoDirectoryKeepsNamesAndOmitsNestedSources() {
-        assertThat(Transfer.into(Kind.MOVE, List.of(Key.of("/a/b"), Key.of("/a/b/c"), Key.of("/d")), Key.of("/t"), '/')
+        assertThat(Transfer.into(
+                                Kind.MOVE,
+                                List.of(TreePath.of("/a/b"), TreePath.of("/a/b/c"), TreePath.of("/d")),
+                                TreePath.of("/t"),
+                                '/')
                         .routes())
-                .containsExactly(new Route(Key.of("/a/b"), Key.of("/t/b")), new Route(Key.of("/d"), Key.of("/t/d")));
-        assertThat(Transfer.into(Kind.COPY, List.of(Key.of("/a/b")), Key.ROOT, '/')
+                .containsExactly(
+                        new Route(TreePath.of("/a/b"), TreePath.of("/t/b")),
+                        new Route(TreePath.of("/d"), TreePath.of("/t/d")));
+        assertThat(Transfer.into(Kind.COPY, List.of(TreePath.of("/a/b")), TreePath.ROOT, '/')
                         .routes())
-                .containsExactly(new Route(Key.of("/a/b"), Key.of("/b")));
+                .containsExactly(new Route(TreePath.of("/a/b"), TreePath.of("/b")));
     }
 
     @Test
     void rejectsImpossibleTransfersBeforeReading() {
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/a/b"))
+                        .fault(_ -> true))
                 .contains(Fault.INTO_ITSELF);
-        assertThat(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/a")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/a")).fault(_ -> true))
                 .contains(Fault.SAME_PLACE);
-        assertThat(Transfer.to(Kind.MOVE, Key.ROOT, Key.of("/a")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.ROOT, TreePath.of("/a")).fault(_ -> true))
                 .contains(Fault.ROOT);
-        assertThat(Transfer.into(Kind.COPY, List.of(Key.of("/a/k"), Key.of("/b/k")), Key.of("/t"), '/')
+        assertThat(Transfer.into(Kind.COPY, List.of(TreePath.of("/a/k"), TreePath.of("/b/k")), TreePath.of("/t"), '/')
                         .fault(_ -> true))
                 .contains(Fault.SAME_NAME);
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/ab")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/ab")).fault(_ -> true))
                 .isEmpty();
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault(_ -> false))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/a/b"))
+                        .fault(_ -> false))
                 .isEmpty();
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a").own(), Key.of("/a")).fault(_ -> false))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a").own(), TreePath.of("/a"))
+                        .fault(_ -> false))
                 .contains(Fault.SAME_PLACE);
     }
 }

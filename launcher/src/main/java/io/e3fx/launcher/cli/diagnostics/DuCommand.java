@@ -5,11 +5,11 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -102,7 +102,7 @@ public final class DuCommand implements Callable<Integer> {
     private int top = 10;
 
     @Option(names = "--separator", paramLabel = "CHAR", description = "Character that ends a prefix (default: /).")
-    private char separator = Key.SLASH;
+    private char separator = TreePath.SLASH;
 
     @Option(
             names = "--user",
@@ -165,8 +165,8 @@ public final class DuCommand implements Callable<Integer> {
         if (top < 0 || top > Usage.MAX_RANKED_KEYS) {
             throw invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
         }
-        if (Key.SEPARATORS.indexOf(separator) < 0) {
-            throw invalid("--separator must be one of " + Key.SEPARATORS);
+        if (TreePath.SEPARATORS.indexOf(separator) < 0) {
+            throw invalid("--separator must be one of " + TreePath.SEPARATORS);
         }
         if (!timeout.isPositive()) {
             throw invalid("--timeout must be positive");

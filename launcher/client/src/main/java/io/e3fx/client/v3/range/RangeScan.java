@@ -2,11 +2,11 @@ package io.e3fx.client.v3.range;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -89,7 +89,7 @@ public final class RangeScan {
     }
 
     /** Passes a key to the sink, with its TTL if the sink wants that. */
-    public void report(Key key, KeyValue pair, boolean wantsValues, Scan.Sink sink)
+    public void report(TreePath key, KeyValue pair, boolean wantsValues, Scan.Sink sink)
             throws EtcdException, InterruptedException {
         KeyEntry node = wantsValues ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
         boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(node);

@@ -3,12 +3,12 @@ package io.e3fx.client.v3.rpc;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -49,7 +49,7 @@ public final class GrpcErrors {
     }
 
     /** Creates the rejection for a missing key or directory. */
-    public static RejectedException notFound(Key path, long revision, Endpoint endpoint) {
+    public static RejectedException notFound(TreePath path, long revision, Endpoint endpoint) {
         return rejected(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
     }
 
@@ -61,7 +61,7 @@ public final class GrpcErrors {
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
     public static RejectedException rejected(
-            Reason reason, String message, Key path, long revision, Endpoint endpoint) {
+            Reason reason, String message, TreePath path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError.Plain(
                 reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),

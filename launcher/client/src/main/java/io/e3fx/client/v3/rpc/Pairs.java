@@ -2,10 +2,10 @@ package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.KeyValue;
 import java.util.Optional;
 
@@ -23,11 +23,11 @@ public final class Pairs {
     }
 
     /** Converts a key whose value was not requested. */
-    public static KeyEntry withoutValue(Key path, KeyValue pair) {
+    public static KeyEntry withoutValue(TreePath path, KeyValue pair) {
         return node(path, pair, Optional.empty());
     }
 
-    private static KeyEntry node(Key path, KeyValue pair, Optional<Bytes> value) {
+    private static KeyEntry node(TreePath path, KeyValue pair, Optional<Bytes> value) {
         return new KeyEntry(
                 path,
                 value,
@@ -42,7 +42,7 @@ public final class Pairs {
     /**
      * Builds the event, without TTLs, for a change from {@code before} to {@code after}.
      */
-    public static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
+    public static Event event(TreePath path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
         Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
         if (after.isPresent()) {
             KeyNode node = withValue(path, after.get());
@@ -55,7 +55,7 @@ public final class Pairs {
         return Event.delete(withoutValue(path, gone), previous);
     }
 
-    public static KeyEntry withValue(Key path, KeyValue pair) {
+    public static KeyEntry withValue(TreePath path, KeyValue pair) {
         return node(path, pair, Optional.of(bytes(pair.getValue())));
     }
 }

@@ -7,7 +7,6 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
@@ -15,6 +14,7 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.TxnRequest;
@@ -127,8 +127,8 @@ public final class V3Calls {
     }
 
     /** Converts raw bytes to a key with this connection's separator. */
-    public Key path(ByteString key) {
-        return Key.of(Pairs.bytes(key), options.separator());
+    public TreePath path(ByteString key) {
+        return TreePath.of(Pairs.bytes(key), options.separator());
     }
 
     public Optional<Credentials> credentials() {

@@ -3,13 +3,13 @@ package io.e3fx.client.v3.tree;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.V3Calls;
@@ -58,7 +58,7 @@ public final class ChangeStream implements WatchStream {
 
     private final V3Calls calls;
     private final boolean hasAllKeys;
-    private final Set<Key> directories;
+    private final Set<TreePath> directories;
     private final RangeWatch watch;
     private final Reply<Watch> start;
     private final Deque<Event> ready = new ArrayDeque<>();
@@ -86,7 +86,7 @@ public final class ChangeStream implements WatchStream {
      * @param directories the directories that callers have seen; updated as they are created and emptied
      * @param hasAllKeys whether the watch covers the whole keyspace
      */
-    public ChangeStream(V3Calls calls, Set<Key> directories, RangeWatch watch, boolean hasAllKeys) {
+    public ChangeStream(V3Calls calls, Set<TreePath> directories, RangeWatch watch, boolean hasAllKeys) {
         this.hasAllKeys = hasAllKeys;
         this.calls = calls;
         this.nextCheckNanos = calls.scheduler().nanoTime();
@@ -243,7 +243,7 @@ public final class ChangeStream implements WatchStream {
         for (io.e3fx.messages.Event event : response.getEventsList()) {
             batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
             revision = Math.max(revision, event.getKv().getModRevision());
-            Key path = calls.path(event.getKv().getKey());
+            TreePath path = calls.path(event.getKv().getKey());
             if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
                 emptied.deleted(path);
             } else {
@@ -264,8 +264,8 @@ public final class ChangeStream implements WatchStream {
         }
     }
 
-    private void noteDirectories(Key path, long createRevision) {
-        Key directory = path.parent();
+    private void noteDirectories(TreePath path, long createRevision) {
+        TreePath directory = path.parent();
         if (!directory.isRoot() && !directories.contains(directory)) {
             noteDirectories(directory, createRevision);
             directories.add(directory);

@@ -3,13 +3,13 @@ package io.e3fx.client.v3.tree;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyAccess.Lookup;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -55,7 +55,7 @@ public final class DirectoryRead {
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
-    private final Set<Key> directories;
+    private final Set<TreePath> directories;
 
     /** Keys that have not been emitted yet, because a later key may show that they are also directories. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
@@ -68,7 +68,7 @@ public final class DirectoryRead {
     private long bytes;
     private int count;
 
-    private DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
+    private DirectoryRead(V3Calls calls, Listing listing, Set<TreePath> directories, long revision) {
         this.calls = calls;
         this.reader = new RangeReader(calls, revision);
         this.leases = new KeyExpirations(calls);
@@ -82,7 +82,7 @@ public final class DirectoryRead {
      *
      * @param directories receives the child directories that are found
      */
-    public static Lookup list(V3Calls calls, Key path, Listing listing, Set<Key> directories)
+    public static Lookup list(V3Calls calls, TreePath path, Listing listing, Set<TreePath> directories)
             throws EtcdException, InterruptedException {
 
         boolean isRoot = path.isRoot();
@@ -126,14 +126,14 @@ public final class DirectoryRead {
         return new Lookup(own.isPresent() ? Optional.of(level.ownKey(path, own.get())) : Optional.empty(), revision);
     }
 
-    private KeyNode ownKey(Key path, KeyValue pair) throws EtcdException, InterruptedException {
+    private KeyNode ownKey(TreePath path, KeyValue pair) throws EtcdException, InterruptedException {
         return TreeNodes.withTtl(path, pair, new KeyExpirations(calls));
     }
 
     /** A range of a directory's keys, and the prefix that precedes the child's name in each of them. */
     private record Part(ByteRange range, ByteString prefix) {
         /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
-        static List<Part> of(Key directory, ByteString separator) {
+        static List<Part> of(TreePath directory, ByteString separator) {
             if (!directory.isRoot()) {
                 ByteString prefix = Pairs.bytes(directory.prefix());
                 return List.of(new Part(ByteRange.below(prefix), prefix));
@@ -249,7 +249,7 @@ public final class DirectoryRead {
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             undecided.pop();
         }
-        Key path = calls.path(name);
+        TreePath path = calls.path(name);
         directories.add(path);
         count++;
         listing.child(new DirectoryNode(path));

@@ -1,9 +1,9 @@
 package io.e3fx.client.v3.tree;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -28,25 +28,25 @@ import java.util.function.Function;
 final class EmptyDirectories {
 
     private final V3Calls calls;
-    private final Set<Key> shown;
+    private final Set<TreePath> shown;
 
     /**
      * A lower bound on the number of keys in each directory. It is not exact, because a count may already reflect
      * deletes that the watch has yet to deliver.
      */
-    private final Map<Key, Long> minKeys = new HashMap<>();
+    private final Map<TreePath, Long> minKeys = new HashMap<>();
 
     /** Subdirectories come before their parents. */
-    private final Set<Key> candidates = new TreeSet<>(Comparator.reverseOrder());
+    private final Set<TreePath> candidates = new TreeSet<>(Comparator.reverseOrder());
 
-    EmptyDirectories(V3Calls calls, Set<Key> shown) {
+    EmptyDirectories(V3Calls calls, Set<TreePath> shown) {
         this.calls = calls;
         this.shown = shown;
     }
 
     /** Records the delete of a key. Sends no request. */
-    void deleted(Key path) {
-        for (Key directory = path.parent(); !directory.isRoot(); directory = directory.parent()) {
+    void deleted(TreePath path) {
+        for (TreePath directory = path.parent(); !directory.isRoot(); directory = directory.parent()) {
             long left = minKeys.getOrDefault(directory, 0L) - 1;
             if (left > 0) {
                 minKeys.put(directory, left);
@@ -70,10 +70,10 @@ final class EmptyDirectories {
      */
     List<Event> remove(long revision) throws EtcdException, InterruptedException {
         RangeReader reader = new RangeReader(calls, 0);
-        Map<Key, List<RangeResponse>> counts = read(
+        Map<TreePath, List<RangeResponse>> counts = read(
                 reader, List.copyOf(candidates), directory -> ByteRange.below(Pairs.bytes(directory.prefix())), true);
-        List<Key> empty = new ArrayList<>();
-        for (Key directory : candidates) {
+        List<TreePath> empty = new ArrayList<>();
+        for (TreePath directory : candidates) {
             long keys = counts.getOrDefault(directory, List.of()).stream()
                     .mapToLong(RangeResponse::getCount)
                     .sum();
@@ -83,10 +83,10 @@ final class EmptyDirectories {
                 empty.add(directory);
             }
         }
-        Map<Key, List<RangeResponse>> sameName =
+        Map<TreePath, List<RangeResponse>> sameName =
                 read(reader, empty, directory -> ByteRange.only(Pairs.bytes(directory.bytes())), false);
         List<Event> events = new ArrayList<>();
-        for (Key directory : empty) {
+        for (TreePath directory : empty) {
             shown.remove(directory);
             events.add(Event.delete(new DirectoryNode(directory, revision), Optional.empty()));
             sameName.getOrDefault(directory, List.of()).stream()
@@ -97,24 +97,24 @@ final class EmptyDirectories {
         return events;
     }
 
-    private static Event uncovered(Key path, KeyValue pair, long revision) {
+    private static Event uncovered(TreePath path, KeyValue pair, long revision) {
         return Event.put(TreeNodes.of(path, pair), Optional.empty()).at(revision);
     }
 
     /** Reads the permitted parts of one range per directory. */
-    private Map<Key, List<RangeResponse>> read(
-            RangeReader reader, List<Key> directories, Function<Key, ByteRange> range, boolean isCountOnly)
+    private Map<TreePath, List<RangeResponse>> read(
+            RangeReader reader, List<TreePath> directories, Function<TreePath, ByteRange> range, boolean isCountOnly)
             throws EtcdException, InterruptedException {
-        List<Key> owners = new ArrayList<>();
+        List<TreePath> owners = new ArrayList<>();
         List<RangeRequest.Builder> requests = new ArrayList<>();
-        for (Key directory : directories) {
+        for (TreePath directory : directories) {
             for (ByteRange part : calls.readableOf(range.apply(directory))) {
                 owners.add(directory);
                 requests.add(RangeReader.request(part).setCountOnly(isCountOnly));
             }
         }
         List<RangeResponse> responses = reader.readAll(requests);
-        Map<Key, List<RangeResponse>> byDirectory = new HashMap<>();
+        Map<TreePath, List<RangeResponse>> byDirectory = new HashMap<>();
         for (int i = 0; i < owners.size(); i++) {
             byDirectory.computeIfAbsent(owners.get(i), _ -> new ArrayList<>()).add(responses.get(i));
         }

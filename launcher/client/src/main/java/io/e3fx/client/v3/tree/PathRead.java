@@ -2,9 +2,9 @@ package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.Scan;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -21,7 +21,7 @@ import java.util.List;
 public final class PathRead {
     private final V3Calls calls;
     private final RangeScan ranges;
-    private final Key path;
+    private final TreePath path;
     private final boolean wantsValues;
     private final Scan.Sink sink;
 
@@ -30,7 +30,7 @@ public final class PathRead {
 
     private boolean hasKeysBelow;
 
-    public PathRead(V3Calls calls, RangeScan ranges, Key path, boolean wantsValues, Scan.Sink sink) {
+    public PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink sink) {
         this.calls = calls;
         this.ranges = ranges;
         this.path = path;

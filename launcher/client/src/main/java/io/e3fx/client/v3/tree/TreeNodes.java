@@ -2,11 +2,11 @@ package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.KeyValue;
@@ -22,17 +22,18 @@ public final class TreeNodes {
         return pair.getValue().equals(MARKER);
     }
 
-    public static KeyNode of(Key path, KeyValue pair) {
+    public static KeyNode of(TreePath path, KeyValue pair) {
         return isMarker(pair) ? new DirectoryNode(path, pair.getModRevision()) : Pairs.withValue(path, pair);
     }
 
-    static KeyNode withTtl(Key path, KeyValue pair, KeyExpirations leases) throws EtcdException, InterruptedException {
+    static KeyNode withTtl(TreePath path, KeyValue pair, KeyExpirations leases)
+            throws EtcdException, InterruptedException {
         KeyNode node = of(path, pair);
         return node instanceof KeyEntry entry ? leases.withTtl(entry) : node;
     }
 
     /** A change of one key, without TTLs. */
-    public static Event event(Key path, io.e3fx.messages.Event event) {
+    public static Event event(TreePath path, io.e3fx.messages.Event event) {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(of(path, event.getPrevKv())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;

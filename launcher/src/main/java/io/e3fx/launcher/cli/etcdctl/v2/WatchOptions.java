@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Watch;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ final class WatchOptions {
         if (afterIndex < 0) {
             throw CtlException.arguments("the index must not be negative: " + afterIndex);
         }
-        Watch watch = recursive ? Watch.subtree(Key.of(key)) : Watch.key(Key.of(key));
+        Watch watch = recursive ? Watch.subtree(TreePath.of(key)) : Watch.key(TreePath.of(key));
         return afterIndex == 0 ? watch : watch.from(afterIndex + 1);
     }
 }

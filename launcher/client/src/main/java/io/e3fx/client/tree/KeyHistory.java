@@ -1,7 +1,6 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +48,6 @@ public interface KeyHistory {
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */
-    Coverage past(Key key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    Coverage past(TreePath key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException;
 }

@@ -1,7 +1,8 @@
-package io.e3fx.client;
+package io.e3fx.client.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Bytes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class KeyTest {
+class TreePathTest {
 
     private static final List<Bytes> PARTS = Stream.concat(
                     Stream.of(
@@ -43,16 +44,17 @@ class KeyTest {
     @Test
     void displaysLookalikeKeysDistinctly() {
         assertThat(Stream.of("foo", "/foo", "foo ", "foo\r", "/foo ", "fo\u200bo", "é", "e\u0301")
-                        .map(text -> Key.of(text).label()))
+                        .map(text -> TreePath.of(text).label()))
                 .containsExactly(
                         "foo", "/foo", "\"foo \"", "\"foo\\r\"", "\"/foo \"", "\"fo\\u200bo\"", "é", "\"e\\u0301\"");
     }
 
     @Test
     void copiesKeyVerbatimUnlessTextFieldWouldAlterIt() {
-        assertThat(Key.of("foo ").text()).isEqualTo("foo ");
-        assertThat(Key.of("foo\r").text()).isEqualTo("\"foo\\r\"");
-        assertThat(Key.of(Bytes.of(new byte[] {'a', (byte) 0xff}), '/').text()).isEqualTo("\"a\\xff\"");
+        assertThat(TreePath.of("foo ").text()).isEqualTo("foo ");
+        assertThat(TreePath.of("foo\r").text()).isEqualTo("\"foo\\r\"");
+        assertThat(TreePath.of(Bytes.of(new byte[] {'a', (byte) 0xff}), '/').text())
+                .isEqualTo("\"a\\xff\"");
     }
 
     @ParameterizedTest
@@ -66,25 +68,25 @@ class KeyTest {
                 "'\"\\U00110000\"', '\"\\U00110000\"'"
             })
     void parsesTextVerbatimUnlessValidlyQuoted(String typed, String key) {
-        assertThat(Key.parse(typed, '/')).isEqualTo(Key.of(key));
+        assertThat(TreePath.parse(typed, '/')).isEqualTo(TreePath.of(key));
     }
 
     @Test
     void keysRoundTripThroughTextAndHaveUniqueLabels() {
         Random random = new Random(1);
-        Map<List<Object>, Key> rows = new HashMap<>();
+        Map<List<Object>, TreePath> rows = new HashMap<>();
         for (int i = 0; i < 20_000; i++) {
             Bytes bytes = Bytes.EMPTY;
             for (int part = random.nextInt(5); part >= 0; part--) {
                 bytes = bytes.concat(PARTS.get(random.nextInt(PARTS.size())));
             }
             char separator = random.nextBoolean() ? '/' : ':';
-            Key plain = Key.of(bytes, separator);
-            assertThat(Key.parse(plain.toString(), separator)).isEqualTo(plain);
-            for (Key key : List.of(plain, plain.own())) {
+            TreePath plain = TreePath.of(bytes, separator);
+            assertThat(TreePath.parse(plain.toString(), separator)).isEqualTo(plain);
+            for (TreePath key : List.of(plain, plain.own())) {
                 assertThat(rows.computeIfAbsent(List.of(separator, key.parent(), key.label()), _ -> key))
                         .isEqualTo(key);
-                for (Key above : key.ancestors()) {
+                for (TreePath above : key.ancestors()) {
                     assertThat(key.isAtOrBelow(above)).isTrue();
                     assertThat(above.isAtOrBelow(key)).isFalse();
                     assertThat(key.childOf(above).parent()).isEqualTo(above);
@@ -103,20 +105,21 @@ class KeyTest {
         ":, a:b, /, b"
     })
     void keyKeepsItsNameInAnotherDirectory(char separator, String key, String directory, String expected) {
-        assertThat(Key.parse(key, separator).in(Key.parse(directory, separator), separator))
-                .isEqualTo(Key.parse(expected, separator));
+        assertThat(TreePath.parse(key, separator).in(TreePath.parse(directory, separator), separator))
+                .isEqualTo(TreePath.parse(expected, separator));
     }
 
     @Test
     void renamingDirectoryMovesItsKeys() {
-        Key source = Key.of("/a");
-        assertThat(Key.of("/a/b/c").moved(source, Key.of("x"))).isEqualTo(Key.of("x/b/c"));
-        assertThat(Key.of("/a/b/c").moved(source, Key.parse("x:y", ':'))).isEqualTo(Key.parse("x:y:b:c", ':'));
-        assertThat(source.own().moved(source, Key.of("/x")))
-                .isEqualTo(Key.of("/x").own());
-        assertThat(Key.of("/a/").moved(source, Key.of("/x"))).isEqualTo(Key.of("/x/"));
-        assertThat(Key.of("/a/b").moved(source, Key.ROOT)).isEqualTo(Key.of("/b"));
-        assertThat(Key.of("foo").moved(Key.ROOT, source)).isEqualTo(Key.of("/a/foo"));
-        assertThat(Key.of("foo").moved(Key.ROOT, Key.ROOT)).isEqualTo(Key.of("foo"));
+        TreePath source = TreePath.of("/a");
+        assertThat(TreePath.of("/a/b/c").moved(source, TreePath.of("x"))).isEqualTo(TreePath.of("x/b/c"));
+        assertThat(TreePath.of("/a/b/c").moved(source, TreePath.parse("x:y", ':')))
+                .isEqualTo(TreePath.parse("x:y:b:c", ':'));
+        assertThat(source.own().moved(source, TreePath.of("/x")))
+                .isEqualTo(TreePath.of("/x").own());
+        assertThat(TreePath.of("/a/").moved(source, TreePath.of("/x"))).isEqualTo(TreePath.of("/x/"));
+        assertThat(TreePath.of("/a/b").moved(source, TreePath.ROOT)).isEqualTo(TreePath.of("/b"));
+        assertThat(TreePath.of("foo").moved(TreePath.ROOT, source)).isEqualTo(TreePath.of("/a/foo"));
+        assertThat(TreePath.of("foo").moved(TreePath.ROOT, TreePath.ROOT)).isEqualTo(TreePath.of("foo"));
     }
 }

@@ -1,7 +1,8 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Ttl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
  */
 public interface KeyNode {
 
-    Key key();
+    TreePath key();
 
     /** Returns the value; empty for a directory, in a delete event, or if values were not requested. */
     Optional<Bytes> value();
@@ -35,7 +36,7 @@ public interface KeyNode {
     /** The v3 lease ID, or 0. A key with a lease expires even if its TTL was not read. */
     long lease();
 
-    KeyNode at(Key other);
+    KeyNode at(TreePath other);
 
     /** Whether the node has a lease or a TTL. */
     default boolean expires() {

@@ -1,4 +1,4 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;

@@ -1,7 +1,8 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -55,18 +56,18 @@ public interface Subtree {
     }
 
     /** Returns the prefixes in any order, with duplicates. */
-    default Stream<Key> prefixes() {
+    default Stream<TreePath> prefixes() {
         return keys().stream().flatMap(key -> key.key().ancestors().stream());
     }
 
     /** Counts the distinct prefixes at and below the path that was read. */
-    default int prefixCount(Key top) {
+    default int prefixCount(TreePath top) {
         return (int)
                 prefixes().filter(prefix -> prefix.isAtOrBelow(top)).distinct().count();
     }
 
     /** Returns the number of keys plus prefixes. The plan and undo limits apply to this number. */
-    default int size(Key top) {
+    default int size(TreePath top) {
         return keys().size() + prefixCount(top);
     }
 

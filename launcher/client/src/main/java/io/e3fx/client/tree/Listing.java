@@ -1,4 +1,4 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {

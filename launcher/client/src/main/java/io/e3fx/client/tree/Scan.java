@@ -1,8 +1,9 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -14,7 +15,7 @@ import java.util.OptionalLong;
  * @param wantsValues if false, entries may lack their values, TTLs and leases
  * @param after the key after which a prefix scan starts; empty to start at the beginning
  */
-public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after) {
+public record Scan(List<TreePath> paths, Mode mode, boolean wantsValues, Bytes after) {
     /** Which keys a path stands for, and how they are read. */
     public enum Mode {
         /**
@@ -85,23 +86,23 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after)
         paths = List.copyOf(paths);
     }
 
-    public static Scan subtree(Key path) {
+    public static Scan subtree(TreePath path) {
         return new Scan(List.of(path), Mode.SUBTREE, true, Bytes.EMPTY);
     }
 
-    public static Scan atOneRevision(List<Key> paths) {
+    public static Scan atOneRevision(List<TreePath> paths) {
         return new Scan(paths, Mode.ONE_REVISION, true, Bytes.EMPTY);
     }
 
-    public static Scan below(Key path, boolean wantsValues) {
+    public static Scan below(TreePath path, boolean wantsValues) {
         return new Scan(List.of(path), Mode.BELOW, wantsValues, Bytes.EMPTY);
     }
 
     public static Scan names(Bytes prefix, Bytes after) {
-        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.NAMES, false, after);
+        return new Scan(List.of(TreePath.of(prefix, TreePath.SLASH)), Mode.NAMES, false, after);
     }
 
     public static Scan inSmallPages(Bytes prefix) {
-        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.PREFIX_IN_SMALL_PAGES, true, Bytes.EMPTY);
+        return new Scan(List.of(TreePath.of(prefix, TreePath.SLASH)), Mode.PREFIX_IN_SMALL_PAGES, true, Bytes.EMPTY);
     }
 }

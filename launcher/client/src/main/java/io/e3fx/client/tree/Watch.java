@@ -1,6 +1,5 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
-import io.e3fx.client.Key;
 import java.util.OptionalLong;
 
 /**
@@ -10,7 +9,7 @@ import java.util.OptionalLong;
  * @param waitIndex the first index to report, either past (the last 1000 events are retained) or future; absent to
  *     start now
  */
-public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
+public record Watch(TreePath key, Scope scope, OptionalLong waitIndex) {
 
     public enum Scope {
         /** Changes to the key itself, including the deletion of one of its ancestor directories. */
@@ -26,12 +25,12 @@ public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
     }
 
     /** Watches one key, starting now. */
-    public static Watch key(Key key) {
+    public static Watch key(TreePath key) {
         return new Watch(key, Scope.KEY, OptionalLong.empty());
     }
 
     /** Watches a directory recursively, starting now. */
-    public static Watch subtree(Key key) {
+    public static Watch subtree(TreePath key) {
         return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
     }
 

@@ -1,5 +1,6 @@
-package io.e3fx.client;
+package io.e3fx.client.tree;
 
+import io.e3fx.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * @param isOwn whether this is a directory's "own key": a key with the same name as a directory, which the tree lists
  *     inside that directory
  */
-public record Key(Bytes bytes, char separator, boolean isOwn) implements Comparable<Key> {
+public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Comparable<TreePath> {
 
     /** The default separator. The v2 API supports no other. */
     public static final char SLASH = '/';
@@ -21,11 +22,11 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     public static final String SEPARATORS = "/:.-_|#";
 
     /** The directory of all keys. */
-    public static final Key ROOT = new Key(Bytes.EMPTY, SLASH, false);
+    public static final TreePath ROOT = new TreePath(Bytes.EMPTY, SLASH, false);
 
     private static final String ROOT_TEXT = "/";
 
-    public Key {
+    public TreePath {
         if (SEPARATORS.indexOf(separator) < 0) {
             throw new IllegalArgumentException("invalid separator: " + separator);
         }
@@ -35,12 +36,12 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         }
     }
 
-    public static Key of(Bytes bytes, char separator) {
-        return new Key(bytes, separator, false);
+    public static TreePath of(Bytes bytes, char separator) {
+        return new TreePath(bytes, separator, false);
     }
 
     /** The key with this literal text, split at slashes; {@code /} is the root. */
-    public static Key of(String text) {
+    public static TreePath of(String text) {
         return text.equals(ROOT_TEXT) ? ROOT : of(Bytes.of(text), SLASH);
     }
 
@@ -48,7 +49,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
      * The key or directory that a user has typed; the inverse of {@link #toString}. Outside of quotes, surrounding whitespace
      * and a trailing separator are dropped.
      */
-    public static Key parse(String typed, char separator) {
+    public static TreePath parse(String typed, char separator) {
         String text = typed.strip();
         if (text.equals(ROOT_TEXT)) {
             return ROOT;
@@ -67,31 +68,31 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     }
 
     /** Returns this directory's own key: the key with the same name, which the tree lists inside the directory. */
-    public Key own() {
-        return new Key(bytes, separator, true);
+    public TreePath own() {
+        return new TreePath(bytes, separator, true);
     }
 
     /** The inverse of {@link #own}. */
-    public Key plain() {
+    public TreePath plain() {
         return of(bytes, separator);
     }
 
     /** The directory that lists this key; the root is its own parent. */
-    public Key parent() {
+    public TreePath parent() {
         return of(isOwn ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);
     }
 
     /** The directories above this key, from the root down. */
-    public List<Key> ancestors() {
-        List<Key> above = new ArrayList<>();
-        for (Key key = this; !key.isRoot(); key = key.parent()) {
+    public List<TreePath> ancestors() {
+        List<TreePath> above = new ArrayList<>();
+        for (TreePath key = this; !key.isRoot(); key = key.parent()) {
             above.add(key.parent());
         }
         return above.reversed();
     }
 
     /** Returns the child of this directory with the given name. A child of the root gets a leading slash. */
-    public Key child(String name) {
+    public TreePath child(String name) {
         return of((isRoot() ? Bytes.of(ROOT_TEXT) : prefix()).concat(Bytes.of(name)), separator);
     }
 
@@ -99,7 +100,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
      * Returns the direct child of {@code directory} on the path to this key. The directory must be an ancestor of this
      * key.
      */
-    public Key childOf(Key directory) {
+    public TreePath childOf(TreePath directory) {
         int end = bytes.indexOf(separator, directory.bytes.size() + 1);
         if (end >= 0) {
             return of(bytes.slice(0, end), separator);
@@ -108,7 +109,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     }
 
     /** Whether this key equals the given directory or lies below it. */
-    public boolean isAtOrBelow(Key directory) {
+    public boolean isAtOrBelow(TreePath directory) {
         if (directory.isRoot() || equals(directory)) {
             return true;
         }
@@ -129,7 +130,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
      *
      * @param rootSeparator the separator of the target tree, used if the directory is the root
      */
-    public Key in(Key directory, char rootSeparator) {
+    public TreePath in(TreePath directory, char rootSeparator) {
         if (!directory.isRoot()) {
             return of(directory.prefix().concat(name()), directory.separator);
         }
@@ -139,7 +140,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     }
 
     /** Returns this key's path after renaming the source to the target. The key must be at or below the source. */
-    public Key moved(Key source, Key target) {
+    public TreePath moved(TreePath source, TreePath target) {
         if (equals(source)) {
             return target;
         }
@@ -153,9 +154,9 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         Bytes rest = bytes.slice(start, bytes.size());
         if (target.isRoot()) {
             Bytes front = Bytes.of(separator == SLASH || rest.isEmpty() ? String.valueOf(separator) : "");
-            return new Key(front.concat(rest), separator, isOwn);
+            return new TreePath(front.concat(rest), separator, isOwn);
         }
-        return new Key(target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwn);
+        return new TreePath(target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwn);
     }
 
     /** Returns the label of this key in the tree, which is unique among its siblings. */
@@ -180,7 +181,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     }
 
     @Override
-    public int compareTo(Key other) {
+    public int compareTo(TreePath other) {
         int order = bytes.compareTo(other.bytes);
         if (order == 0) {
             order = Character.compare(separator, other.separator);

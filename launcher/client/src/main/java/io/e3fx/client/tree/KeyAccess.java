@@ -1,8 +1,14 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,24 +27,24 @@ public interface KeyAccess {
     record Counted(KeyCount count, long revision) {}
 
     /** Reads what is stored under exactly this name, with its TTL. Only a v2 store can return a directory. */
-    Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException;
+    Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException;
 
     /**
      * Returns the key or directory that the tree shows at a path. This reads one page of a listing, because the path is
      * a directory if any key lies below it.
      */
-    default Optional<KeyNode> findInTree(Key path) throws EtcdException, InterruptedException {
+    default Optional<KeyNode> findInTree(TreePath path) throws EtcdException, InterruptedException {
         return list(path, Listing.NONE).node();
     }
 
     /** Reads one node of the tree and streams its children. If the listing throws an exception, the read is aborted. */
-    Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException;
+    Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException;
 
     /**
      * Counts the keys that the tree shows below a directory, at any depth. The cost for the member grows with their number.
      * The result is a lower bound if the user may not read them all, or for a large v2 directory.
      */
-    Counted countBelow(Key directory) throws EtcdException, InterruptedException;
+    Counted countBelow(TreePath directory) throws EtcdException, InterruptedException;
 
     /** Streams the entries of ranges, page by page. */
     Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException;
@@ -50,10 +56,11 @@ public interface KeyAccess {
      * @throws EtcdException with {@code NOT_FOUND} if nothing is at or below a path other than the root, and with
      *     {@code TOO_LARGE} as soon as the bounds are exceeded, even in the middle of a response
      */
-    Subtree subtree(Key path, Subtree.Bounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
+    Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException;
 
     /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
-    List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
+    List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException;
 
     /** When a lease expires; absent if the user may not read it. */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
@@ -78,11 +85,11 @@ public interface KeyAccess {
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
     /** Replaces the value if the key still has this mod revision. */
-    default WriteOutcome save(Key key, Bytes value, Ttl ttl, long modRevision) {
+    default WriteOutcome save(TreePath key, Bytes value, Ttl ttl, long modRevision) {
         return write(new Write.Put(key, value, ttl, Guard.modRevision(modRevision)));
     }
 
-    default WriteOutcome create(Key key, Bytes value, Ttl ttl) {
+    default WriteOutcome create(TreePath key, Bytes value, Ttl ttl) {
         return write(Write.create(key, value, ttl));
     }
 
@@ -90,7 +97,7 @@ public interface KeyAccess {
      * Recreates a deleted key and attaches it to its former lease. The key gets no TTL if the lease is 0 or no longer
      * exists.
      */
-    default WriteOutcome restore(Key key, Bytes value, long lease) {
+    default WriteOutcome restore(TreePath key, Bytes value, long lease) {
         return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
     }
 }

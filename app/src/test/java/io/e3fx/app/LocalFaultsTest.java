@@ -15,6 +15,7 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
@@ -224,13 +225,13 @@ class LocalFaultsTest extends KitWindow {
             driver.click("#kill-m2");
             driver.advance(Duration.ofSeconds(2));
             driver.expect("m2 is down", () -> driver.count(".member-chip.down") == 1);
-            assertThat(session.keys().create(TreePath.of("/config/after"), Bytes.of("1"), Ttl.NONE))
+            assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
                     .isInstanceOf(WriteOutcome.Applied.class);
             driver.expect(
                     "its watch continues elsewhere",
                     () -> updates.stream()
                             .anyMatch(update -> update instanceof WatchUpdate.Changed changed
-                                    && changed.event().node().key().equals(TreePath.of("/config/after"))));
+                                    && changed.event().node().path().equals(TreePath.of("/config/after"))));
         }
     }
 

@@ -12,9 +12,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Versioned;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.Action;
@@ -135,7 +137,7 @@ class ModelArchitectureTest {
             .should(ArchCondition.from(DescribedPredicate.<JavaClass>describe(
                     "test the type of a node",
                     type -> type.getInstanceofChecks().stream()
-                            .anyMatch(check -> check.getRawType().isAssignableTo(KeyNode.class)))));
+                            .anyMatch(check -> check.getRawType().isAssignableTo(Versioned.class)))));
 
     @ArchTest
     static final ArchRule flatCodeUsesOnlyEntries = noClasses()
@@ -146,6 +148,28 @@ class ModelArchitectureTest {
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(KeyNode.class);
+
+    @ArchTest
+    static final ArchRule theModelDoesNotDependOnTheTree = noClasses()
+            .that()
+            .resideInAnyPackage("io.e3fx.client", "..client.kv", "..client.lease", "..client.auth")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..tree..");
+
+    @ArchTest
+    static final ArchRule flatCodeIdentifiesKeysByTheirBytes = noClasses()
+            .that()
+            .resideInAnyPackage("..client.v3..", "io.e3fx.keyspace..")
+            .and()
+            .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
+            // These classes serve the tree's reads and watches.
+            .and(not(named("V3Client|V3Keys|V3Calls|GrpcErrors|KeyCalls|PastChanges|ValueSample|JournaledKeys")))
+            // These classes translate a selection in the tree into keys.
+            .and(not(named("Transfer|Planner|PlanSource|DeleteCount|TtlRun|TtlRequests")))
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(TreePath.class, KeyNode.class, KeyRow.class);
 
     @ArchTest
     static final ArchRule keyspacePackagesHaveNoCycles =

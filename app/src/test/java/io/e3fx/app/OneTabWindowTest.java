@@ -9,7 +9,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.testkit.MemberFlags;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class OneTabWindowTest extends KitWindow {
                 "v2 is watched in the background",
                 () -> wiring.window().clusters().size() == 2
                         && wiring.window().clusters().getLast().editor().stateProperty().get().shown().stream()
-                                .anyMatch(node -> node instanceof KeyEntry));
+                                .anyMatch(node -> node instanceof KeyRow));
         cluster.putV2("/two", "changed");
         driver.advance(Duration.ofSeconds(1));
         driver.click("#notice");

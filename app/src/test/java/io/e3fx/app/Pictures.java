@@ -20,6 +20,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.kv.Ttl;
@@ -160,7 +161,8 @@ class Pictures {
                     .cluster()
                     .session()
                     .keys()
-                    .write(Write.put(TreePath.of("/metrics/worker-" + i % 20), Bytes.of("x".repeat(500)), Ttl.NONE));
+                    .write(Write.put(
+                            TreePath.of("/metrics/worker-" + i % 20).key(), Bytes.of("x".repeat(500)), Ttl.NONE));
             Frames.await(3);
         }
     }
@@ -347,9 +349,9 @@ class Pictures {
 
     private void leases() throws Exception {
         for (int i = 1; i <= 4; i++) {
-            write(Write.put(TreePath.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
+            write(Write.put(Key.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
         }
-        write(Write.delete(TreePath.of("/sessions/worker-4")));
+        write(Write.delete(Key.of("/sessions/worker-4")));
         show("/sessions/worker-2");
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
@@ -557,7 +559,7 @@ class Pictures {
                         .stateProperty()
                         .get()
                         .shown()
-                        .filter(node -> node.key().equals(TreePath.of(key)))
+                        .filter(node -> node.path().equals(TreePath.of(key)))
                         .isPresent());
     }
 

@@ -318,7 +318,7 @@ class SshTunnelIT {
     }
 
     private static Write create(String key) {
-        return Write.create(TreePath.of(key), Bytes.of("1"), new Ttl.Seconds(600));
+        return Write.create(TreePath.of(key).key(), Bytes.of("1"), new Ttl.Seconds(600));
     }
 
     private static CheckResult check(ConnectionSettings access) throws InterruptedException {

@@ -169,7 +169,10 @@ class TimelineBenchmark {
                     TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
                     Writes.applied(
                             client,
-                            Write.put(TreePath.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
+                            Write.put(
+                                    TreePath.of("/load/key" + number % KEYS).key(),
+                                    Bytes.of("value " + number),
+                                    Ttl.NONE));
                     written.incrementAndGet();
                 }
             };

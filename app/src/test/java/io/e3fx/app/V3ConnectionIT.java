@@ -82,7 +82,7 @@ class V3ConnectionIT {
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");
-        assertThat(watch.next().orElseThrow().node().key()).isEqualTo(TreePath.of("/a"));
+        assertThat(watch.next().orElseThrow().node().path()).isEqualTo(TreePath.of("/a"));
 
         proxy.blackhole();
         assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
@@ -131,7 +131,7 @@ class V3ConnectionIT {
         open(access).start();
         next(WatchUpdate.Live.class);
         etcdctl("put /b 2");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/b"));
         assertThat(views.take().upCount()).isEqualTo(1);
     }
 
@@ -148,7 +148,7 @@ class V3ConnectionIT {
         open(access).start();
         next(WatchUpdate.Live.class);
         etcdctl("put /b 2");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/b"));
     }
 
     @Test
@@ -163,7 +163,7 @@ class V3ConnectionIT {
         List<String> changed = new ArrayList<>();
         WatchUpdate update = updates.take();
         for (; update instanceof WatchUpdate.Changed(var event); update = updates.take()) {
-            changed.add(event.node().key().toString());
+            changed.add(event.node().path().toString());
         }
         assertThat(changed).endsWith("/a/missed");
         assertThat(update).isEqualTo(new WatchUpdate.Live(Endpoint.parse(proxy.url()), 4));
@@ -249,7 +249,7 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(TreePath.ROOT))
+        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyWith(TreePath.ROOT.prefix()))
                 .isFalse();
     }
 
@@ -296,7 +296,7 @@ class V3ConnectionIT {
         // List the top directory, as the Refresh command does first.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
         return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
-                .map(KeyNode::key)
+                .map(KeyNode::path)
                 .sorted()
                 .map(TreePath::toString)
                 .toList();

@@ -19,6 +19,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
@@ -68,7 +69,7 @@ class V3ConnectionTest {
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);
         Session session = open(access);
-        assertThat(session.keys().write(Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE)))
+        assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         session.start();
         assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(voter);
@@ -101,7 +102,7 @@ class V3ConnectionTest {
         cluster.deletePrefix("/a/big/");
         kit.clock().settle();
 
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/a/big"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/a/big"));
         assertThat(updates.remove()).isInstanceOf(WatchUpdate.CatchingUp.class);
         assertThat(updates.stream()
                         .takeWhile(WatchUpdate.Changed.class::isInstance)
@@ -136,10 +137,12 @@ class V3ConnectionTest {
 
         WritableKeys writable = session.accounts().orElseThrow().writableKeys();
 
-        assertThat(Stream.of("/a/k", "/b/c/new").map(TreePath::of)).allMatch(writable::contains);
-        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(TreePath::of)).noneMatch(writable::contains);
-        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(TreePath::of)).allMatch(writable::containsAnyIn);
-        assertThat(Stream.of("/c", "/a/k").map(TreePath::of)).noneMatch(writable::containsAnyIn);
+        assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
+        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
+        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(TreePath::of))
+                .allMatch(path -> writable.containsAnyWith(path.prefix()));
+        assertThat(Stream.of("/c", "/a/k").map(TreePath::of))
+                .noneMatch(path -> writable.containsAnyWith(path.prefix()));
 
         apply(new AccountChange.Disable());
         assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
@@ -162,7 +165,7 @@ class V3ConnectionTest {
         assertThat(keys(session)).containsExactly("/b/k");
         next(WatchUpdate.Live.class);
         cluster.put("/b/k", "new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b/k"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/b/k"));
     }
 
     @Test
@@ -179,7 +182,7 @@ class V3ConnectionTest {
 
         next(WatchUpdate.Live.class);
         cluster.put("/b/k", "new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(TreePath.of("/b/k"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/b/k"));
     }
 
     @Test
@@ -230,7 +233,7 @@ class V3ConnectionTest {
         // List the top directory, as the Refresh command does first.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
         return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
-                .map(KeyNode::key)
+                .map(KeyNode::path)
                 .sorted()
                 .map(TreePath::toString)
                 .toList();

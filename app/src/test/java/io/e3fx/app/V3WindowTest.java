@@ -12,6 +12,7 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -226,7 +227,7 @@ class V3WindowTest extends KitWindow {
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("This window")).isFalse();
-        driver.workspace().cluster().access().create(TreePath.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
+        driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
         driver.expect("this window's write", () -> driver.shows("This window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
@@ -370,7 +371,7 @@ class V3WindowTest extends KitWindow {
         put("/registry/services/web", "not Kubernetes");
         connect();
         KeyAccess keys = driver.workspace().cluster().access();
-        Write write = Write.put(TreePath.of("/x"), Bytes.of("1"), Ttl.NONE);
+        Write write = Write.put(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
 
         put("/custom/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
@@ -500,7 +501,7 @@ class V3WindowTest extends KitWindow {
     /** The listed events, newest first. */
     private List<String> events() {
         return driver.robot().lookup("#events-table").<ObservedEvent>queryTableView().getItems().stream()
-                .map(seen -> seen.kind() + " " + seen.event().node().key())
+                .map(seen -> seen.kind() + " " + seen.event().node().path())
                 .toList();
     }
 

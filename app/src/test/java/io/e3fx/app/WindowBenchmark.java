@@ -255,7 +255,7 @@ class WindowBenchmark {
                 storm);
         startedAt = System.nanoTime();
         String last = "the last of " + what;
-        Writes.applied(client, Write.put(TreePath.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
+        Writes.applied(client, Write.put(TreePath.of(key(KEYS / 2)).key(), Bytes.of(last), Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
         System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - startedAt) / 1e6);
@@ -321,7 +321,8 @@ class WindowBenchmark {
         try {
             String value = "value " + number + " of a key as people have them";
             Writes.applied(
-                    client, Write.put(TreePath.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
+                    client,
+                    Write.put(TreePath.of(key((int) (number * 7919L % KEYS))).key(), Bytes.of(value), Ttl.NONE));
             return true;
         } catch (EtcdException e) {
             return false;

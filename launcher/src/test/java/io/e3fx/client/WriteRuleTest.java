@@ -10,7 +10,6 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -57,7 +56,7 @@ class WriteRuleTest {
 
     @Test
     void readOnlyConnectionBlocksV2AndV3Writes() {
-        Write write = Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE);
+        Write write = Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         try (ClusterClient v2 = new V2Client(endpoints, READ_ONLY);
                 V3Client v3 = new V3Client(endpoints, READ_ONLY)) {
             List<ThrowingCallable> writes = List.of(

@@ -3,8 +3,8 @@ package io.e3fx.testkit;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.Event;
 
 /** Writes that a test expects to succeed. */
 public final class Writes {
@@ -14,9 +14,9 @@ public final class Writes {
      * Executes a write and returns its event. Throws if the write was rejected or has an unknown outcome. A conflict
      * fails the test.
      */
-    public static Event applied(ClusterClient client, Write write) throws EtcdException {
+    public static WriteEvent applied(ClusterClient client, Write write) throws EtcdException {
         return switch (client.keys().write(write)) {
-            case WriteOutcome.Applied(Event event) -> event;
+            case WriteOutcome.Applied(WriteEvent event) -> event;
             case WriteOutcome.Rejected(EtcdException failure) -> throw failure;
             case WriteOutcome.Unknown(EtcdException failure) -> throw failure;
             case WriteOutcome.Conflict conflict -> throw new AssertionError(conflict);

@@ -50,7 +50,10 @@ public record ApiRequests(ApiVersion api) {
             case V2 -> Optional.of(KeyRequests.save(node, value));
             case V3 ->
                 KeyCalls.of(new Write.Put(
-                        node.key(), value, new Ttl.Unchanged(Optional.empty()), Guard.modRevision(node.modRevision())));
+                        node.path().key(),
+                        value,
+                        new Ttl.Unchanged(Optional.empty()),
+                        Guard.modRevision(node.modRevision())));
         };
     }
 

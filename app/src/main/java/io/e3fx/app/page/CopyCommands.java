@@ -51,7 +51,7 @@ public record CopyCommands(Page page) {
                     .on(
                             lines.watch(),
                             () -> shown.getValue()
-                                    .ifPresent(node -> copyAs(requests().watch(node.key()), program)))
+                                    .ifPresent(node -> copyAs(requests().watch(node.path()), program)))
                     .enableWhen(
                             lines.write(),
                             shown.map(node -> node.flatMap(KeyNode::value).isPresent()))

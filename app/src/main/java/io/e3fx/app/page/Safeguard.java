@@ -147,7 +147,7 @@ public final class Safeguard {
     }
 
     private void confirmDetach(TtlRequests.Expiring leased, Runnable change) {
-        Optional<String> named = leased.first().map(key -> text("detach.key", key.key(), Lease.name(key.lease())));
+        Optional<String> named = leased.first().map(key -> text("detach.key", key.path(), Lease.name(key.lease())));
         new Form(host.window(), Icon.WARNING, context.texts(), "detach")
                 .destructive()
                 .paragraph(named.orElse(text("detach.any")))

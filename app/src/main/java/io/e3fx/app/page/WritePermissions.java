@@ -87,7 +87,7 @@ public final class WritePermissions {
     }
 
     boolean permits(TreePath key) {
-        return writable.contains(key);
+        return writable.contains(key.key());
     }
 
     private void update() {
@@ -100,10 +100,10 @@ public final class WritePermissions {
         Optional<TreePath> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
         shown.ifPresent(path -> CHANGING.forEach(command -> now.put(command, path)));
         TreePath directory = cluster.selectedDirectory();
-        if (!writable.containsAnyIn(directory)) {
+        if (!writable.containsAnyWith(directory.prefix())) {
             CREATING.forEach(command -> now.put(command, directory));
         }
-        if (!writable.containsAnyIn(TreePath.ROOT)) {
+        if (!writable.containsAnyWith(TreePath.ROOT.prefix())) {
             ANYWHERE.forEach(command -> now.put(command, directory));
         }
         if (!now.equals(denied.get())) {
@@ -112,6 +112,6 @@ public final class WritePermissions {
     }
 
     private boolean isWritable(TreePath path) {
-        return writable.contains(path) || (cluster.isDirectory(path) && writable.containsAnyIn(path));
+        return writable.contains(path.key()) || (cluster.isDirectory(path) && writable.containsAnyWith(path.prefix()));
     }
 }

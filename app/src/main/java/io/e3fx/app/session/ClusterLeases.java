@@ -8,6 +8,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -93,7 +94,7 @@ public final class ClusterLeases {
     /** Returns the key's lease; empty if the key has no lease or the user may not read it. */
     public Optional<Lease> ofKey(TreePath key) throws InterruptedException {
         try {
-            return polls.ofKey(key);
+            return polls.ofKey(key.key());
         } catch (EtcdException _) {
             return Optional.empty();
         }
@@ -145,7 +146,7 @@ public final class ClusterLeases {
     public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
         Map<Long, Duration> ttls = new HashMap<>();
         for (long id : past.keys().stream()
-                .map(KeyEntry::lease)
+                .map(KeyRow::lease)
                 .filter(lease -> lease != 0)
                 .distinct()
                 .toList()) {
@@ -154,21 +155,23 @@ public final class ClusterLeases {
                     .ifPresent(lease -> ttls.put(
                             id, Duration.ofSeconds(now.until(lease.expiration()).toSeconds())));
         }
-        List<KeyEntry> keys = past.keys().stream()
+        List<KeyRow> keys = past.keys().stream()
                 .map(key -> withTtl(key, Optional.ofNullable(ttls.get(key.lease()))))
                 .toList();
         return new Subtree.Flat(keys, past.unreadable());
     }
 
-    private KeyEntry withTtl(KeyEntry key, Optional<Duration> ttl) {
-        return new KeyEntry(
-                key.key(),
-                key.value(),
-                ttl.map(scheduler.instant()::plus),
-                ttl,
-                key.modRevision(),
-                key.createRevision(),
-                ttl.isPresent() ? key.lease() : 0,
-                key.version());
+    private KeyRow withTtl(KeyRow key, Optional<Duration> ttl) {
+        return new KeyRow(
+                key.path(),
+                new KeyEntry(
+                        key.entry().key(),
+                        key.value(),
+                        ttl.map(scheduler.instant()::plus),
+                        ttl,
+                        key.modRevision(),
+                        key.createRevision(),
+                        ttl.isPresent() ? key.lease() : 0,
+                        key.entry().version()));
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
@@ -70,7 +71,7 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes = keys.readAll(wanted);
         nodes.forEach(guard::observe);
         return nodes;
@@ -79,6 +80,11 @@ final class GuardedKeys implements KeyAccess {
     @Override
     public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
         return keys.leaseExpiration(lease);
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return keys.locate(key);
     }
 
     @Override
@@ -120,11 +126,12 @@ final class GuardedKeys implements KeyAccess {
             guard.check(
                     writes.stream()
                             .filter(write -> !(write instanceof Write.DeletePrefix))
-                            .map(Write::key)
+                            .map(write -> locate(write.key()).plain())
                             .toList(),
                     writes.stream()
                             .filter(Write.DeletePrefix.class::isInstance)
-                            .map(Write::key)
+                            .map(Write.DeletePrefix.class::cast)
+                            .map(TreePath::deletedBy)
                             .toList());
         } catch (EtcdException failure) {
             return Optional.of(new WriteOutcome.Rejected(failure));

@@ -9,8 +9,8 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Versioned;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.client.v3.ValueSample.Outcome;
@@ -92,7 +92,7 @@ public final class KubernetesGuard {
     }
 
     /** Checks whether the key holds a Kubernetes value. Does not block. */
-    public void observe(KeyNode node) {
+    public void observe(Versioned node) {
         if (isSearching()
                 && node.value().filter(KubernetesObject::isStoredByKubernetes).isPresent()) {
             change(State.IDLE, State.GUARDING);

@@ -42,7 +42,7 @@ final class QuickStartCommands {
 
     private static List<String> v2(RequestText member) {
         return List.of(
-                member.curl(KeyRequests.of(Write.put(TreePath.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
+                member.curl(KeyRequests.of(Write.put(TreePath.of("/" + KEY).key(), Bytes.of("world"), Ttl.NONE))),
                 member.curl(KeyRequests.read(TreePath.of("/" + KEY))));
     }
 }

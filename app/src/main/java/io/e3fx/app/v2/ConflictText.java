@@ -1,6 +1,7 @@
 package io.e3fx.app.v2;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
@@ -19,16 +20,16 @@ public record ConflictText(String name, TreePath subject) {
      * Blocks.
      */
     public static Optional<ConflictText> of(KeyAccess keys, Guard guard, WriteOutcome outcome) {
-        if (!(outcome instanceof WriteOutcome.Conflict(TreePath key, var current))
+        if (!(outcome instanceof WriteOutcome.Conflict(Key key, var current))
                 || keys.revisions().isPresent()) {
             return Optional.empty();
         }
         if (guard.equals(Guard.ABSENT)) {
-            return Optional.of(new ConflictText("problem.105", key));
+            return Optional.of(new ConflictText("problem.105", keys.locate(key)));
         }
         return current.isPresent()
                 ? Optional.empty()
-                : Optional.of(new ConflictText("problem.100", firstMissing(keys, key)));
+                : Optional.of(new ConflictText("problem.100", firstMissing(keys, keys.locate(key))));
     }
 
     /** Returns the first missing component of the path, which is what a v2 "key not found" error reports. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.v2;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -44,7 +45,7 @@ public final class KeyRequests {
      */
     public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();
-        return of(new Write.Put(node.key(), value, ttl, Guard.modRevision(node.modRevision())));
+        return of(new Write.Put(node.path().key(), value, ttl, Guard.modRevision(node.modRevision())));
     }
 
     /** Changes a key. */
@@ -64,15 +65,15 @@ public final class KeyRequests {
         };
     }
 
-    private static RawRequest put(TreePath key, Bytes value, Ttl ttl) {
+    private static RawRequest put(Key key, Bytes value, Ttl ttl) {
         return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form(VALUE, value.text()), ttl);
     }
 
-    private static RawRequest directory(TreePath key, Ttl ttl) {
+    private static RawRequest directory(Key key, Ttl ttl) {
         return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form("dir", TRUE), ttl);
     }
 
-    private static RawRequest delete(TreePath key) {
+    private static RawRequest delete(Key key) {
         return RawRequest.ofKey("DELETE", key.bytes().text());
     }
 

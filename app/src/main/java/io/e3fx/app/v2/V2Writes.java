@@ -12,13 +12,13 @@ public final class V2Writes {
 
     public static Write putDirectory(TreePath key, Ttl ttl, Guard.Existence guard) {
         return switch (guard) {
-            case MUST_NOT_EXIST -> new DirectoryWrite.Create(key, ttl);
-            case MUST_EXIST -> new DirectoryWrite.Update(key, ttl);
-            case ANY -> new DirectoryWrite.Set(key, ttl);
+            case MUST_NOT_EXIST -> new DirectoryWrite.Create(key.key(), ttl);
+            case MUST_EXIST -> new DirectoryWrite.Update(key.key(), ttl);
+            case ANY -> new DirectoryWrite.Set(key.key(), ttl);
         };
     }
 
     public static Write deleteDirectory(TreePath key) {
-        return new DirectoryWrite.Delete(key);
+        return new DirectoryWrite.Delete(key.key());
     }
 }

@@ -72,8 +72,8 @@ final class MaintenanceFeatures {
             try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
                 Map<String, FlatKeys.Entry> keys = new HashMap<>();
                 for (KeyNode listed : ReadFeatures.expand(backup.keys(), TreePath.ROOT)) {
-                    KeyNode node = backup.keys().findInTree(listed.key()).orElseThrow();
-                    assertThat(keys.put(FlatKeys.name(node.key()), FlatKeys.entry(node)))
+                    KeyNode node = backup.keys().findInTree(listed.path()).orElseThrow();
+                    assertThat(keys.put(FlatKeys.name(node.path()), FlatKeys.entry(node)))
                             .isNull();
                 }
                 assertThat(keys).isEqualTo(cell.keys("/"));

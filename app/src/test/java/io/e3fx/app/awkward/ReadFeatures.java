@@ -49,7 +49,7 @@ final class ReadFeatures {
     static void tree(Cell cell) {
         cell.read(() -> assertKeys(
                 expand(cell.session().keys(), TreePath.ROOT).stream()
-                        .map(KeyNode::key)
+                        .map(KeyNode::path)
                         .toList(),
                 cell.readable("/")));
     }
@@ -81,7 +81,7 @@ final class ReadFeatures {
         }
         List<KeyNode> expanded = new ArrayList<>();
         for (KeyNode child : children) {
-            expanded.addAll(child instanceof DirectoryNode ? expand(keys, child.key()) : List.of(child));
+            expanded.addAll(child instanceof DirectoryNode ? expand(keys, child.path()) : List.of(child));
         }
         return expanded;
     }
@@ -146,9 +146,12 @@ final class ReadFeatures {
     }
 
     static void count(Cell cell) {
-        cell.read(
-                () -> assertThat(cell.session().keys().revisions().orElseThrow().count(TreePath.of("/app")))
-                        .isEqualTo(cell.readable("/app").size()));
+        cell.read(() -> assertThat(cell.session()
+                        .keys()
+                        .revisions()
+                        .orElseThrow()
+                        .count(TreePath.of("/app").deleteAll()))
+                .isEqualTo(cell.readable("/app").size()));
     }
 
     static void storageScan(Cell cell) {
@@ -248,7 +251,8 @@ final class ReadFeatures {
                         cell.store().leases().byId().keySet());
         for (Lease lease : listed.leases()) {
             assertKeys(
-                    lease.keys(), FlatKeys.filter(keys, name -> keys.get(name).lease() == lease.id()));
+                    lease.keys().stream().map(cell.session().access()::path).toList(),
+                    FlatKeys.filter(keys, name -> keys.get(name).lease() == lease.id()));
         }
     }
 

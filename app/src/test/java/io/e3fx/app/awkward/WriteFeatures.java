@@ -88,7 +88,7 @@ final class WriteFeatures {
                     return () -> opened.forEach(node -> require(
                             WriteOutcome.Applied.class,
                             keys.save(
-                                    node.key(),
+                                    node.path().key(),
                                     Bytes.of("saved"),
                                     new Ttl.Unchanged(Optional.empty()),
                                     node.modRevision())));
@@ -102,7 +102,8 @@ final class WriteFeatures {
         cell.check(
                 cell.fixture().keepsQuorum(),
                 () -> names.forEach(name -> require(
-                        WriteOutcome.Applied.class, keys.create(FlatKeys.key(name), Bytes.of("created"), Ttl.NONE))),
+                        WriteOutcome.Applied.class,
+                        keys.create(FlatKeys.key(name).key(), Bytes.of("created"), Ttl.NONE))),
                 after -> names.forEach(name -> after.keys().put(name, new Entry("created", 0))));
     }
 
@@ -228,7 +229,9 @@ final class WriteFeatures {
         assertThat(cell.keys("/app").keySet())
                 .as("the preview's unreadable ranges %s contain exactly the unreadable keys", ranges)
                 .allMatch(name -> cell.isPermitted(name)
-                        == ranges.stream().noneMatch(range -> range.contains(FlatKeys.key(name))));
+                        == ranges.stream()
+                                .noneMatch(range ->
+                                        range.contains(FlatKeys.key(name).key())));
     }
 
     void setTtl() {

@@ -8,6 +8,7 @@ import io.e3fx.app.copyas.CurlParser.Result;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -157,7 +158,7 @@ class CurlParserTest {
     @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
     void copiedV2CommandRoundTrips(String value) {
         RawRequest request = KeyRequests.of(new Write.Put(
-                TreePath.of("/a b/" + (value.isEmpty() ? "x" : value)),
+                TreePath.of("/a b/" + (value.isEmpty() ? "x" : value)).key(),
                 Bytes.of(value),
                 new Ttl.Seconds(5),
                 Guard.modRevision(7)));
@@ -170,7 +171,7 @@ class CurlParserTest {
 
     @Test
     void copiedV3CommandRoundTrips() {
-        RawRequest request = V3.of(Write.create(TreePath.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
+        RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(request(line)).isEqualTo(request);

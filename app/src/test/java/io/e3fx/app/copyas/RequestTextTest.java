@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import java.io.IOException;
@@ -54,7 +55,7 @@ class RequestTextTest {
 
     @Test
     void swapUsesPrevIndexAndKeepsRemainingTtl() {
-        KeyEntry node = new KeyEntry(
+        KeyRow node = new KeyRow(
                 TreePath.of("/a"),
                 Optional.of(Bytes.of("0")),
                 Optional.empty(),
@@ -69,7 +70,7 @@ class RequestTextTest {
 
     @Test
     void returnsEmptyWithoutEtcdctlEquivalent() {
-        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(TreePath.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
@@ -83,14 +84,14 @@ class RequestTextTest {
                                 KeyRequests.list(TreePath.of("/a")),
                                 KeyRequests.subtree(TreePath.of("/a")),
                                 KeyRequests.watch(TreePath.of("/a")),
-                                KeyRequests.of(Write.create(TreePath.of("/a"), Bytes.of("-x"), ten)),
-                                KeyRequests.of(new Write.Append(TreePath.of("/q"), Bytes.of("x"), Ttl.NONE)),
-                                KeyRequests.of(new DirectoryWrite.Create(TreePath.of("/d"), Ttl.NONE)),
-                                KeyRequests.of(new DirectoryWrite.Update(TreePath.of("/d"), ten)),
-                                KeyRequests.of(Write.delete(TreePath.of("/a"))),
-                                KeyRequests.of(new Write.Delete(TreePath.of("/a"), Guard.modRevision(5))),
-                                KeyRequests.of(new DirectoryWrite.Delete(TreePath.of("/d"))),
-                                KeyRequests.of(new Write.DeletePrefix(TreePath.of("/d"))))
+                                KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
+                                KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Create(Key.of("/d"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Update(Key.of("/d"), ten)),
+                                KeyRequests.of(Write.delete(Key.of("/a"))),
+                                KeyRequests.of(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                KeyRequests.of(new DirectoryWrite.Delete(Key.of("/d"))),
+                                KeyRequests.of(TreePath.of("/d").deleteAll()))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.substring(CTL.length())))
@@ -161,11 +162,11 @@ class RequestTextTest {
                                 V3.readBelow(TreePath.of("/a")),
                                 V3.readBelow(TreePath.ROOT),
                                 V3.watch(TreePath.of("/a")),
-                                v3(Write.put(TreePath.of("a"), Bytes.of("it's"), Ttl.NONE)),
-                                v3(Write.put(TreePath.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
-                                v3(Write.delete(TreePath.of("/a"))),
-                                v3(new Write.Delete(TreePath.of("/a"), Guard.modRevision(5))),
-                                v3(Write.put(TreePath.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
+                                v3(Write.put(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
+                                v3(Write.put(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
+                                v3(Write.delete(Key.of("/a"))),
+                                v3(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                v3(Write.put(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.replace(program, "")))
@@ -180,10 +181,10 @@ class RequestTextTest {
                         "printf '%s\\n' 'mod(\"/a\") = \"5\"' '' 'del -- \"/a\"' '' 'get"
                                 + " --keys-only -- \"/a\"' '' | txn",
                         "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\n\"' '' '' | txn");
-        assertThat(TEXT.etcdctl(v3(Write.put(TreePath.of("/a"), Bytes.of("1"), ten))))
+        assertThat(TEXT.etcdctl(v3(Write.put(Key.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(V3.of(new DirectoryWrite.Create(TreePath.of("/d"), ten))).isEmpty();
+        assertThat(V3.of(new DirectoryWrite.Create(Key.of("/d"), ten))).isEmpty();
     }
 
     @Test
@@ -264,7 +265,7 @@ class RequestTextTest {
     }
 
     private static RawRequest set(String key, String value) {
-        return KeyRequests.of(Write.put(TreePath.of(key), Bytes.of(value), Ttl.NONE));
+        return KeyRequests.of(Write.put(TreePath.of(key).key(), Bytes.of(value), Ttl.NONE));
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
@@ -99,20 +100,20 @@ class V3LinesIT {
                 Bytes.of("-x 'y' \"z\" $HOME\n\\"),
                 Bytes.EMPTY,
                 Bytes.parse("\"\\x00\\xff\\x80\u00fc\ud83d\ude00\""))) {
-            run(program, Write.put(TreePath.of("/a/b"), value, Ttl.NONE));
+            run(program, Write.put(Key.of("/a/b"), value, Ttl.NONE));
             assertThat(node("/a/b").flatMap(KeyNode::value)).contains(value);
         }
-        run(program, Write.put(TreePath.of("no slash"), Bytes.of("1"), Ttl.NONE));
+        run(program, Write.put(Key.of("no slash"), Bytes.of("1"), Ttl.NONE));
         assertThat(value("no slash")).contains("1");
 
-        run(program, Write.create(TreePath.of("/a/b"), Bytes.of("not new"), Ttl.NONE));
-        run(program, Write.update(TreePath.of("/a/none"), Bytes.of("not there"), Ttl.NONE));
+        run(program, Write.create(Key.of("/a/b"), Bytes.of("not new"), Ttl.NONE));
+        run(program, Write.update(Key.of("/a/none"), Bytes.of("not there"), Ttl.NONE));
         assertThat(value("/a/none")).isEmpty();
-        run(program, Write.create(TreePath.of("/a/-c"), Bytes.of("new"), Ttl.NONE));
+        run(program, Write.create(Key.of("/a/-c"), Bytes.of("new"), Ttl.NONE));
         assertThat(value("/a/-c")).contains("new");
 
         KeyNode before = node("/a/-c").orElseThrow();
-        run(program, Write.put(TreePath.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
+        run(program, Write.put(Key.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
         run(program, V3.save(before, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("theirs");
@@ -120,15 +121,15 @@ class V3LinesIT {
         run(program, V3.save(now, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("mine");
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
-        run(program, new Write.SetTtl(TreePath.of("/a/-c"), new Ttl.Seconds(5000), Guard.PRESENT));
+        run(program, new Write.SetTtl(Key.of("/a/-c"), new Ttl.Seconds(5000), Guard.PRESENT));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl).orElseThrow().toSeconds())
                 .isGreaterThan(4000);
 
-        run(program, new Write.Delete(TreePath.of("/a/-c"), Guard.modRevision(1)));
+        run(program, new Write.Delete(Key.of("/a/-c"), Guard.modRevision(1)));
         assertThat(value("/a/-c")).contains("mine");
-        run(program, Write.delete(TreePath.of("/a/-c")));
+        run(program, Write.delete(Key.of("/a/-c")));
         assertThat(value("/a/-c")).isEmpty();
-        run(program, new Write.DeletePrefix(TreePath.of("/a")));
+        run(program, TreePath.of("/a").deleteAll());
         assertThat(value("/a/b")).isEmpty();
         assertThat(value("no slash")).contains("1");
     }
@@ -137,9 +138,9 @@ class V3LinesIT {
     @EnumSource
     void readCommandsReturnAllMatchingKeys(Kind kind) throws Exception {
         start(kind);
-        Writes.applied(client, Write.put(TreePath.of("/a/b"), Bytes.of("one"), Ttl.NONE));
-        Writes.applied(client, Write.put(TreePath.of("/ab"), Bytes.of("two"), Ttl.NONE));
-        Writes.applied(client, Write.put(TreePath.of("c"), Bytes.of("three"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("c"), Bytes.of("three"), Ttl.NONE));
         assertThat(run(Program.ETCDCTL, V3.read(TreePath.of("/ab")))).isEqualTo("/ab\ntwo\n");
         assertThat(run(Program.ETCDCTL, V3.readBelow(TreePath.of("/a")))).isEqualTo("/a/b\none\n");
         assertThat(run(Program.ETCDCTL, V3.readBelow(TreePath.ROOT))).isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
@@ -158,7 +159,7 @@ class V3LinesIT {
         call("auth/enable", "{}");
         hasAuth = true;
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
-        run(program, Write.create(TreePath.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+        run(program, Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
         assertThat(run(Program.ETCDCTL, V3.read(TreePath.of("/a")))).isEmpty();
         client.close();
@@ -175,9 +176,9 @@ class V3LinesIT {
         ConnectionSettings access =
                 ConnectionSettings.of(List.of(text.endpoint())).with(ApiVersion.V3);
         try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
-            assertThat(session.keys().write(Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE)))
+            assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteOutcome.Applied.class);
-            Writes.applied(client, Write.put(TreePath.of("/a"), Bytes.of("2"), Ttl.NONE));
+            Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
             RawRequest write = sent.stream()
                     .map(LoggedRequest::request)
                     .filter(request -> request.path().equals("/v3/kv/txn"))
@@ -190,7 +191,7 @@ class V3LinesIT {
                 assertThatNoException().isThrownBy(() -> session.run(request.request()));
             }
         }
-        Writes.applied(client, Write.put(TreePath.of("/a"), Bytes.of("2"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
         for (LoggedRequest request : sent) {
             run(Program.CURL, request.request());
             run(Program.ETCDCTL, request.request());

@@ -2,13 +2,13 @@ package io.e3fx.app.session;
 
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public final class FakeLeases implements LeaseAccess {
                         granted,
                         expiration,
                         keys.length,
-                        Stream.of(keys).map(TreePath::of).toList()));
+                        Stream.of(keys).map(Key::of).toList()));
     }
 
     public synchronized void remove(long id) {
@@ -78,7 +78,7 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     @Override
-    public synchronized Optional<Lease> ofKey(TreePath key) throws EtcdException {
+    public synchronized Optional<Lease> ofKey(Key key) throws EtcdException {
         respond();
         return leases.values().stream()
                 .filter(lease -> lease.keys().contains(key))

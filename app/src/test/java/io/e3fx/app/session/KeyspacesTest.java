@@ -188,7 +188,7 @@ class KeyspacesTest {
     }
 
     private static void put(ClusterClient client, String key) throws Exception {
-        var _ = Writes.applied(client, Write.put(TreePath.of(key), Bytes.of("1"), Ttl.NONE));
+        var _ = Writes.applied(client, Write.put(TreePath.of(key).key(), Bytes.of("1"), Ttl.NONE));
     }
 
     private static Optional<KeyCount> count(long keys, Precision precision) {

@@ -12,6 +12,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.Event;
@@ -100,11 +101,11 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public Event put(String key, Bytes value) {
-        return writeAsOther(Write.put(TreePath.of(key), value, Ttl.NONE));
+        return writeAsOther(Write.put(TreePath.of(key).key(), value, Ttl.NONE));
     }
 
     public Event put(String key, String value, Duration ttl) {
-        return writeAsOther(Write.put(TreePath.of(key), Bytes.of(value), Ttl.of(ttl)));
+        return writeAsOther(Write.put(TreePath.of(key).key(), Bytes.of(value), Ttl.of(ttl)));
     }
 
     /** Writes {@code count} keys, numbered from 0. */
@@ -126,20 +127,20 @@ public final class KitKeys extends RecordedKeys {
 
     /** Creates a directory. Requires the v2 API. */
     public Event mkdir(String key) {
-        return writeAsOther(new DirectoryWrite.Create(TreePath.of(key), Ttl.NONE));
+        return writeAsOther(new DirectoryWrite.Create(TreePath.of(key).key(), Ttl.NONE));
     }
 
     public Event delete(String key) {
-        return writeAsOther(Write.delete(TreePath.of(key)));
+        return writeAsOther(Write.delete(TreePath.of(key).key()));
     }
 
     public Event deleteTree(String directory) {
-        return writeAsOther(new Write.DeletePrefix(TreePath.of(directory)));
+        return writeAsOther(TreePath.of(directory).deleteAll());
     }
 
     /** Gives a key a short TTL, advances the clock past it, and returns the event that a watch reports. */
     public Event expire(String key) {
-        Event refresh = writeAsOther(new Write.SetTtl(TreePath.of(key), new Ttl.Seconds(2), Guard.PRESENT));
+        Event refresh = writeAsOther(new Write.SetTtl(TreePath.of(key).key(), new Ttl.Seconds(2), Guard.PRESENT));
         kit.clock().advance(Duration.ofSeconds(3));
         return kit.clock().call(() -> {
             List<Event> events = new ArrayList<>();
@@ -148,7 +149,7 @@ public final class KitKeys extends RecordedKeys {
                 var _ = watch.catchUp(otherClient.newestIndex(TreePath.ROOT), events::add);
             }
             return events.stream()
-                    .filter(event -> event.node().key().equals(TreePath.of(key)))
+                    .filter(event -> event.node().path().equals(TreePath.of(key)))
                     .toList()
                     .getLast();
         });
@@ -156,7 +157,8 @@ public final class KitKeys extends RecordedKeys {
 
     private Event writeAsOther(Write write) {
         return switch (otherKeys.write(write)) {
-            case WriteOutcome.Applied(Event event) -> event;
+            case WriteOutcome.Applied(WriteEvent event) ->
+                Event.of(otherKeys.locate(event.node().key()).plain(), event);
             case WriteOutcome failure -> throw new AssertionError(failure);
         };
     }
@@ -173,7 +175,7 @@ public final class KitKeys extends RecordedKeys {
     public List<String> paths() {
         return DirectoryTree.of(unchecked(() -> otherKeys.subtree(TreePath.ROOT, UNBOUNDED, _ -> {})), TreePath.ROOT)
                 .stream()
-                .map(KeyNode::key)
+                .map(KeyNode::path)
                 .filter(key -> !key.isRoot())
                 .sorted()
                 .map(TreePath::toString)

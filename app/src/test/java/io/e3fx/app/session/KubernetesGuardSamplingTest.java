@@ -9,6 +9,7 @@ import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Mutation;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class KubernetesGuardSamplingTest {
 
     private static final Bytes OBJECT = Bytes.of("k8s\0\n\f\n\2v1\22\6Secret");
-    private static final Write PUT = Write.put(TreePath.of("/x"), Bytes.of("1"), Ttl.NONE);
+    private static final Write PUT = Write.put(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
 
     private final AtomicInteger requestCount = new AtomicInteger();
 
@@ -78,7 +79,7 @@ class KubernetesGuardSamplingTest {
         guard.check(List.of(), List.of());
         assertThat(requestCount).hasValueLessThanOrEqualTo(26);
 
-        assertThat(keys.write(Write.delete(TreePath.of("/z/secrets/s")))).isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(keys.write(Write.delete(Key.of("/z/secrets/s")))).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
     @Test
@@ -87,7 +88,7 @@ class KubernetesGuardSamplingTest {
         put(IntStream.range(0, 600).mapToObj(i -> "/d/" + i), Bytes.of("plain"));
         put(Stream.of("/d/z/secrets/s"), OBJECT);
 
-        assertThat(apply(keys, Mutation.of(new Write.DeletePrefix(TreePath.of("/d")))))
+        assertThat(apply(keys, Mutation.of(TreePath.of("/d").deleteAll())))
                 .singleElement()
                 .isInstanceOf(WriteOutcome.Rejected.class);
         assertThat(keys.findInTree(TreePath.of("/d/0"))).isPresent();
@@ -114,10 +115,10 @@ class KubernetesGuardSamplingTest {
     @Test
     void importedObjectsDoNotTriggerGuardMidImport() throws Exception {
         KeyAccess task = keys.withRetries(() -> false);
-        assertThat(task.create(TreePath.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.findInTree(TreePath.of("/k/a"))).isPresent();
 
-        assertThat(task.create(TreePath.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(task.create(Key.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
@@ -138,9 +139,9 @@ class KubernetesGuardSamplingTest {
     }
 
     private void put(Stream<String> names, Bytes value) {
-        Mutation puts =
-                new Mutation(names.map(name -> Mutation.Group.of(Write.create(TreePath.of(name), value, Ttl.NONE)))
-                        .toList());
+        Mutation puts = new Mutation(names.map(
+                        name -> Mutation.Group.of(Write.create(TreePath.of(name).key(), value, Ttl.NONE)))
+                .toList());
         assertThat(apply(session.keys(), puts)).hasOnlyElementsOfType(WriteOutcome.Applied.class);
     }
 

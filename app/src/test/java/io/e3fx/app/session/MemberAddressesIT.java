@@ -13,10 +13,10 @@ import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class MemberAddressesIT {
         try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
                 OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {
-            var _ = Writes.applied(client, Write.create(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE));
+            var _ = Writes.applied(client, Write.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             Endpoint entered = Endpoint.parse(member.url());
             Endpoint other = Endpoint.parse(twin.url());
             TwinCheck twins = TwinCheck.of(client);

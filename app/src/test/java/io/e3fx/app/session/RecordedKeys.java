@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
@@ -13,6 +14,7 @@ import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWalk;
+import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +91,7 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return delegate().readAll(wanted);
     }
 
@@ -118,6 +120,11 @@ public abstract class RecordedKeys implements KeyAccess {
                 listener.completed(steps);
             }
         });
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return V2Names.path(key);
     }
 
     @Override

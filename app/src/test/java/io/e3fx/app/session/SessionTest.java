@@ -16,6 +16,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
@@ -60,8 +61,8 @@ class SessionTest {
         awaitLive();
         other.set("/a", "1");
         other.set("/b", "2");
-        assertThat(nextChange().node().key()).isEqualTo(TreePath.of("/a"));
-        assertThat(nextChange().node().key()).isEqualTo(TreePath.of("/b"));
+        assertThat(nextChange().node().path()).isEqualTo(TreePath.of("/a"));
+        assertThat(nextChange().node().path()).isEqualTo(TreePath.of("/b"));
     }
 
     @Test
@@ -84,12 +85,12 @@ class SessionTest {
         awaitLive();
         KeyAccess keys = session.keys();
         assertThat(keys.findInTree(TreePath.of("/none"))).isEmpty();
-        WriteOutcome created = keys.create(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE);
+        WriteOutcome created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         long modRevision = ((WriteOutcome.Applied) created).event().node().modRevision();
         other.set("/k", "2");
-        assertThat(keys.save(TreePath.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
+        assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
                 .isInstanceOf(WriteOutcome.Conflict.class);
-        assertThat(keys.create(TreePath.of("/k/below"), Bytes.of(""), Ttl.NONE))
+        assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteOutcome.Rejected.class,
                         notDone -> assertThat(notDone.failure()).isInstanceOf(RejectedException.class));
@@ -138,7 +139,7 @@ class SessionTest {
     void restrictedUserWatchesTheStartDirectory() throws Exception {
         session.start();
         awaitLive();
-        session.keys().create(TreePath.of("/app/a"), Bytes.of("1"), Ttl.NONE);
+        session.keys().create(Key.of("/app/a"), Bytes.of("1"), Ttl.NONE);
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         String role = "{\"role\":\"app\",\"permissions\":{\"kv\":{\"read\":[\"/app/*\"],\"write\":[\"/app/*\"]}}}";
         ok(json("PUT", "/v2/auth/roles/app", role), session);
@@ -158,13 +159,13 @@ class SessionTest {
         try (Session here = new Session(all.startingAt(TreePath.of("/app")), received::add, _ -> {}, _ -> {})) {
             assertThat(here.keys().findInTree(TreePath.of("/app"))).isPresent();
             here.start();
-            here.keys().create(TreePath.of("/app/b"), Bytes.of("2"), Ttl.NONE);
+            here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
             WatchUpdate update = Queues.take(kit, received);
             assertThat(update).isInstanceOf(WatchUpdate.Reload.class);
             assertThat(Queues.take(kit, received)).isInstanceOf(WatchUpdate.Live.class);
-            here.keys().create(TreePath.of("/app/c"), Bytes.of("3"), Ttl.NONE);
+            here.keys().create(Key.of("/app/c"), Bytes.of("3"), Ttl.NONE);
             while (!(update instanceof WatchUpdate.Changed changed)
-                    || !changed.event().node().key().equals(TreePath.of("/app/c"))) {
+                    || !changed.event().node().path().equals(TreePath.of("/app/c"))) {
                 update = Queues.take(kit, received);
             }
         }
@@ -180,7 +181,7 @@ class SessionTest {
                 sent.add(request);
             }
         })) {
-            logged.keys().create(TreePath.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
+            logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");

@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
@@ -36,7 +35,7 @@ class SubtreeTest {
         keys.put("/a/d", "22");
         Subtree subtree = read("/a", FIVE);
         assertThat(DirectoryTree.of(subtree, TreePath.of("/a")))
-                .extracting(KeyNode::key)
+                .extracting(KeyNode::path)
                 .containsExactly(TreePath.of("/a"), TreePath.of("/a/b"), TreePath.of("/a/d"), TreePath.of("/a/b/c"));
         assertThat(subtree.keys()).hasSize(2);
         assertThat(DirectoryTree.stored(subtree)).hasSize(2);
@@ -50,7 +49,7 @@ class SubtreeTest {
         keys.use(api);
         keys.put("/k", "v");
         assertThat(read("/k", FIVE))
-                .isEqualTo(Subtree.of(List.of((KeyEntry) keys.node("/k").orElseThrow())));
+                .isEqualTo(Subtree.of(List.of((KeyRow) keys.node("/k").orElseThrow())));
     }
 
     @Test
@@ -104,10 +103,10 @@ class SubtreeTest {
     void omitsDirectoryThatIsDeletedDuringTheRead() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
-        Subtree subtree =
-                keys.subtree(TreePath.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(TreePath.of("/a/b"))));
+        Subtree subtree = keys.subtree(
+                TreePath.of("/a"), FIVE, _ -> keys.write(TreePath.of("/a/b").deleteAll()));
         assertThat(DirectoryTree.of(subtree, TreePath.of("/a")))
-                .extracting(KeyNode::key)
+                .extracting(KeyNode::path)
                 .containsExactly(TreePath.of("/a"));
     }
 
@@ -118,9 +117,9 @@ class SubtreeTest {
         TreePath top = TreePath.of("/a");
         Subtree subtree = read("/a", FIVE);
         assertThat(DirectoryTree.stored(subtree)).isEmpty();
-        assertThat(subtree.keys()).extracting(KeyNode::key).containsExactly(TreePath.of("/a/b/c"), top.own());
+        assertThat(subtree.keys()).extracting(KeyNode::path).containsExactly(TreePath.of("/a/b/c"), top.own());
         assertThat(DirectoryTree.of(subtree, top))
-                .extracting(KeyNode::key)
+                .extracting(KeyNode::path)
                 .containsExactly(top, TreePath.of("/a/b"), TreePath.of("/a/b/c"), top.own());
     }
 

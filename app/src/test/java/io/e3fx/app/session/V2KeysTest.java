@@ -9,6 +9,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -56,8 +57,8 @@ class V2KeysTest {
     void doesNotSendBinaryDataToV2() throws Exception {
         Bytes bytes = Bytes.of(new byte[] {(byte) 0xff});
         for (Write write : List.of(
-                Write.put(TreePath.of("/a"), bytes, Ttl.NONE),
-                new DirectoryWrite.Create(TreePath.of(bytes, TreePath.SLASH), Ttl.NONE))) {
+                Write.put(Key.of("/a"), bytes, Ttl.NONE),
+                new DirectoryWrite.Create(TreePath.of(bytes, TreePath.SLASH).key(), Ttl.NONE))) {
             WriteOutcome result = callWithResponse("{}", keys -> keys.write(write));
             assertThat(result)
                     .isInstanceOfSatisfying(
@@ -71,7 +72,7 @@ class V2KeysTest {
         try (TestKit kit = new TestKit()) {
             KitKeys keys = new KitKeys(kit, ApiVersion.V2);
             Mutation mutation = new Mutation(IntStream.range(0, 1_100)
-                    .mapToObj(i -> Mutation.Group.of(Write.create(TreePath.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
+                    .mapToObj(i -> Mutation.Group.of(Write.create(Key.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
                     .toList());
             Queue<Mutation.Step> results = new ConcurrentLinkedQueue<>();
             var _ = keys.traffic().holdNextResponse(SentRequest::isWrite);

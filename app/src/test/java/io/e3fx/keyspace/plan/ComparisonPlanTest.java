@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.Subtree;
@@ -93,7 +94,7 @@ class ComparisonPlanTest {
                         .filter(one -> one.kind() == Kind.BLOCKED)
                         .flatMap(one -> one.blocker().stream())
                         .map(TaskFailure.Blocked::cause))
-                .containsExactly(TreePath.of("/app/way"));
+                .containsExactly(Key.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
 
@@ -116,8 +117,7 @@ class ComparisonPlanTest {
         here.put("/app/b", "1");
         here.put("/app/c", "1");
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
-        TaskReport report =
-                run(differences.runFor(Set.of(TreePath.of("/app/a"), TreePath.of("/app/c"), TreePath.of("/app/d"))));
+        TaskReport report = run(differences.runFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
@@ -132,7 +132,7 @@ class ComparisonPlanTest {
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.SOURCE_ONLY);
         here.put("/app/a", "theirs");
-        assertThat(run(differences.runFor(Set.of(TreePath.of("/app/a")))).failures())
+        assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
                 .isInstanceOf(TaskFailure.Changed.class);
         assertThat(here.value("/app/a")).contains("theirs");

@@ -7,7 +7,6 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -32,14 +31,12 @@ class DeleteCountTest {
                 .with(ApiVersion.V3)
                 .as(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
-            assertThat(DeleteCount.of(
-                            session.keys(), List.of(new Write.DeletePrefix(TreePath.of("/d"), OptionalLong.empty()))))
+            assertThat(DeleteCount.of(session.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))
                     .isInstanceOfSatisfying(
                             DeleteCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
             assertThat(DeleteCount.of(
-                            session.keys(),
-                            List.of(new Write.DeletePrefix(TreePath.of("/d/own"), OptionalLong.empty()))))
+                            session.keys(), List.of(TreePath.of("/d/own").deleteAll(OptionalLong.empty()))))
                     .isEqualTo(new DeleteCount.Exact(1, 0, true));
         }
     }

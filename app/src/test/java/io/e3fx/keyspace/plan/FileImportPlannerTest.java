@@ -9,7 +9,6 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ class FileImportPlannerTest {
         keys.put("/t/a.json", "old");
         Plan plan = plan("d", "a.json");
         assertThat(PlanRows.of(plan))
-                .extracting(item -> item.target() + " " + item.place())
+                .extracting(row -> row.target() + " " + row.item().place())
                 .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
         assertThat(plan.unreadable().files()).isEmpty();
     }
@@ -56,7 +55,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         Plan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(TreePath.of("/t/ten"));
+        assertThat(PlanRows.of(plan)).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/ten"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -74,7 +73,7 @@ class FileImportPlannerTest {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(TreePath.of("/t/d"));
+        assertThat(PlanRows.of(plan)).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -78,7 +79,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(TreePath.of("/a")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a")));
         assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
         assertThat(keys.value("/a/_hidden")).contains("2");
         assertThat(keys.value("/b/_hidden")).isEmpty();
@@ -94,7 +95,7 @@ class PlanRunTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         TaskFailure.Changed.class,
-                        changed -> assertThat(changed.key()).isEqualTo(TreePath.of("/a/k")));
+                        changed -> assertThat(changed.key()).isEqualTo(Key.of("/a/k")));
         assertThat(keys.value("/a/k")).contains("theirs");
         assertThat(keys.value("/b/k")).contains("1");
     }
@@ -108,13 +109,12 @@ class PlanRunTest {
         keys.put("/b/d", "a key where a directory shall be");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(PlanRows.of(plan))
-                .extracting(item -> item.target() + " " + item.place())
+                .extracting(row -> row.target() + " " + row.item().place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactlyInAnyOrder(
-                        new TaskFailure.Exists(TreePath.of("/b/k")),
-                        new TaskFailure.Blocked(
-                                TreePath.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, TreePath.of("/b/d")));
+                        new TaskFailure.Exists(Key.of("/b/k")),
+                        new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
         assertThat(plan.keyCount()).isEqualTo(2);
         assertThat(plan.valueBytes()).isEqualTo(2);
     }
@@ -123,11 +123,11 @@ class PlanRunTest {
     void v3PlanHasOnlyKeysAndItsPreviewAddsDirectories() throws Exception {
         keys.put("/a/d/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(TreePath.of("/b/d/k"));
+        assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
         assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
         assertThat(plan.isPlain()).isFalse();
         assertThat(PlanRows.of(plan))
-                .extracting(PlanItem::target)
+                .extracting(PlanRows.Row::target)
                 .containsExactly(TreePath.of("/b"), TreePath.of("/b/d"), TreePath.of("/b/d/k"));
     }
 
@@ -138,8 +138,8 @@ class PlanRunTest {
         keys.put("/a", "a key");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/x"), TreePath.of("/a/b/c")));
         assertThat(PlanRows.of(plan))
-                .allSatisfy(item -> assertThat(item.blocker().map(TaskFailure.Blocked::cause))
-                        .contains(TreePath.of("/a")));
+                .allSatisfy(row -> assertThat(row.item().blocker().map(TaskFailure.Blocked::cause))
+                        .contains(Key.of("/a")));
         assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
     }
 
@@ -158,7 +158,7 @@ class PlanRunTest {
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).doesNotContain("/b/l");
         TaskReport skipped = run(plan, OnExisting.SKIP, _ -> false);
-        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(TreePath.of("/b/k")));
+        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(Key.of("/b/k")));
         assertThat(keys.value("/b/k")).contains("old");
         assertThat(keys.value("/b/l")).contains("2");
         run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -225,23 +225,23 @@ class PlanRunTest {
     @Test
     void copiesRemainingTtl() throws Exception {
         keys.use(ApiVersion.V2);
-        keys.write(Write.create(TreePath.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(10));
         keys.takeWrites();
         run(plan, OnExisting.STOP, _ -> false);
         assertThat(keys.takeWrites().getFirst())
-                .isEqualTo(Write.create(TreePath.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
+                .isEqualTo(Write.create(Key.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
     }
 
     @Test
     void doesNotRecreateExpiredKey() throws Exception {
         keys.use(ApiVersion.V2);
-        keys.write(Write.create(TreePath.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(60));
         assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
-                .containsExactly(new TaskFailure.Expired(TreePath.of("/a")));
+                .containsExactly(new TaskFailure.Expired(Key.of("/a")));
         assertThat(keys.paths()).isEmpty();
     }
 
@@ -271,7 +271,7 @@ class PlanRunTest {
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.corrupt()).containsExactly(TreePath.of("/a/k"));
+        assertThat(plan.corrupt()).containsExactly(Key.of("/a/k"));
         assertThat(plan.isPlain()).isFalse();
         assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
     }
@@ -300,13 +300,13 @@ class PlanRunTest {
     @Test
     void reportsThatV2DirectoryTtlCannotBeCopiedToV3() throws Exception {
         KitKeys source = new KitKeys(kit, ApiVersion.V2);
-        source.write(new DirectoryWrite.Create(TreePath.of("/a"), new Ttl.Seconds(60)));
+        source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");
         Plan plan = new Planner(keys, limits, kit.clock())
                 .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")), _ -> {});
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .containsExactly(FlatDestination.ttlUnsupported(TreePath.of("/b")));
+                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/b"), TreePath.SLASH));
         assertThat(keys.value("/b/k")).contains("1");
     }
 
@@ -351,5 +351,17 @@ class PlanRunTest {
         public void progress(int doneCount, int totalCount) {
             done.set(doneCount);
         }
+    }
+
+    @Test
+    void previewListsADirectoryAndItsOwnKeySeparately() throws Exception {
+        keys.put("/a", "own");
+        keys.put("/a/k", "1");
+        keys.put("/b", "taken");
+        Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
+        assertThat(plan.puts()).extracting(PlanItem::target).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/b/k"));
+        assertThat(PlanRows.of(plan))
+                .extracting(row -> row.target().label() + " " + row.item().place())
+                .containsExactly("/b FREE", "k FREE", "(/b) TAKEN");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
@@ -37,7 +38,7 @@ class TtlRequestsTest {
     void findsFirstExpiringKey(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a", "v");
-        keys.create(TreePath.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
+        keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
         assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
         assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
     }

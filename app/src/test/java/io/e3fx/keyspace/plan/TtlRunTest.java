@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -44,8 +45,8 @@ class TtlRunTest {
         assertThat(report.isAllDone()).isTrue();
         assertThat(keys.takeWrites())
                 .containsExactlyInAnyOrder(
-                        new Write.Put(TreePath.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Guard.modRevision(index)),
-                        new DirectoryWrite.Update(TreePath.of("/d"), Ttl.of(HOUR)));
+                        new Write.Put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Guard.modRevision(index)),
+                        new DirectoryWrite.Update(Key.of("/d"), Ttl.of(HOUR)));
     }
 
     @Test
@@ -53,13 +54,12 @@ class TtlRunTest {
         long index = keys.put("/a", "1").node().modRevision();
         run(new Change.To(HOUR), Notice.QUIET, "/a");
         assertThat(keys.takeWrites())
-                .containsExactly(
-                        new Write.SetTtl(TreePath.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Guard.modRevision(index)));
+                .containsExactly(new Write.SetTtl(Key.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Guard.modRevision(index)));
     }
 
     @Test
     void onlyExpiringKeysAreExtended() {
-        keys.write(Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
+        keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         keys.put("/b", "2");
         keys.takeWrites();
         kit.clock().advance(Duration.ofMinutes(50));
@@ -67,14 +67,14 @@ class TtlRunTest {
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Put) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
-        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(TreePath.of("/b")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(Key.of("/b")));
     }
 
     @ParameterizedTest
     @EnumSource
     void removesTtl(ApiVersion api) {
         keys.use(api);
-        keys.write(Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
+        keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         run(new Change.Remove(), Notice.QUIET, "/a");
         assertThat(keys.node("/a").flatMap(KeyNode::expiration)).isEmpty();
         assertThat(keys.value("/a")).contains("1");
@@ -84,9 +84,9 @@ class TtlRunTest {
     void doesNotResendValueThatLostNonUtf8Bytes() {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/a").failures())
-                .containsExactly(new TaskFailure.LostBytes(TreePath.of("/a")));
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.Remove(), Notice.QUIET, "/a").failures())
-                .containsExactly(new TaskFailure.LostBytes(TreePath.of("/a")));
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
     }
 
@@ -97,7 +97,7 @@ class TtlRunTest {
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/gone", "/a");
         assertThat(report.failures())
-                .containsExactly(new TaskFailure.Changed(TreePath.of("/gone"), Optional.empty(), Optional.empty()));
+                .containsExactly(new TaskFailure.Changed(Key.of("/gone"), Optional.empty(), Optional.empty()));
         assertThat(report.doneCount()).isEqualTo(1);
     }
 
@@ -118,7 +118,7 @@ class TtlRunTest {
         keys.put("/d/k", "1");
 
         assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/d").failures())
-                .containsExactly(FlatDestination.ttlUnsupported(TreePath.of("/d")));
+                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/d"), TreePath.SLASH));
     }
 
     private TaskReport run(Change change, Notice notice, String... paths) {

@@ -8,10 +8,12 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -63,7 +65,7 @@ class JournaledKeysTest {
     void undoesAndRedoesSave(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
-        keys.save(TreePath.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.value("/k")).contains("1");
         assertThat(redo().isAllDone()).isTrue();
@@ -113,8 +115,7 @@ class JournaledKeysTest {
                 200,
                 "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
                         + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}");
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/d"), UndoRejection.UNREAD));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.UNREAD));
         assertThat(cluster.paths()).isEmpty();
     }
 
@@ -128,19 +129,17 @@ class JournaledKeysTest {
     @Test
     void recognizesOwnWritesByKeyAndIndex() {
         cluster.use(ApiVersion.V2);
-        keys.create(TreePath.of("/d/k"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);
         long created = index("/d/k");
-        keys.save(TreePath.of("/d/k"), Bytes.of("2"), Ttl.NONE, created);
+        keys.save(Key.of("/d/k"), Bytes.of("2"), Ttl.NONE, created);
         long saved = index("/d/k");
         undo();
-        assertThat(own.activity(TreePath.of("/d/k"), created)).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity(TreePath.of("/d/k"), saved)).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity(TreePath.of("/d/k"), index("/d/k"))).contains(TaskLabel.Activity.UNDO);
-        assertThat(own.activity(TreePath.of("/other"), saved)).as("another key").isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), created)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), saved)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), index("/d/k"))).contains(TaskLabel.Activity.UNDO);
+        assertThat(own.activity(Key.of("/other"), saved)).as("another key").isEmpty();
         long theirs = cluster.put("/d/k", "3").node().modRevision();
-        assertThat(own.activity(TreePath.of("/d/k"), theirs))
-                .as("someone else's")
-                .isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), theirs)).as("someone else's").isEmpty();
     }
 
     @Test
@@ -150,8 +149,8 @@ class JournaledKeysTest {
                 RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
                 200,
                 "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}");
-        assertThat(own.activity(TreePath.of("/d/k"), 9)).contains(TaskLabel.Activity.REQUEST);
-        assertThat(own.activity(TreePath.of("/dk"), 9)).isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), 9)).contains(TaskLabel.Activity.REQUEST);
+        assertThat(own.activity(Key.of("/dk"), 9)).isEmpty();
     }
 
     @Test
@@ -162,8 +161,8 @@ class JournaledKeysTest {
             RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
             send(transaction, 200, response);
         }
-        assertThat(own.activity(TreePath.of("/k"), 7)).as("someone else's").isEmpty();
-        assertThat(own.activity(TreePath.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
+        assertThat(own.activity(Key.of("/k"), 7)).as("someone else's").isEmpty();
+        assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
     }
 
     @ParameterizedTest
@@ -172,21 +171,21 @@ class JournaledKeysTest {
         cluster.use(api);
         List<Long> indexes = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            keys.create(TreePath.of("/k" + i), Bytes.of("1"), Ttl.NONE);
+            keys.create(Key.of("/k" + i), Bytes.of("1"), Ttl.NONE);
             indexes.add(index("/k" + i));
         }
-        assertThat(own.activity(TreePath.of("/k0"), indexes.get(0))).isEmpty();
-        assertThat(own.activity(TreePath.of("/k1"), indexes.get(1))).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity(TreePath.of("/k3"), indexes.get(3))).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/k0"), indexes.get(0))).isEmpty();
+        assertThat(own.activity(Key.of("/k1"), indexes.get(1))).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/k3"), indexes.get(3))).contains(TaskLabel.Activity.WRITE);
     }
 
     @ParameterizedTest
     @EnumSource
     void undoesChangesOfOneKeyInOrder(ApiVersion api) {
         cluster.use(api);
-        keys.create(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE);
-        keys.save(TreePath.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
-        keys.write(new Write.Delete(TreePath.of("/k"), Guard.modRevision(index("/k"))));
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
         undo();
         assertThat(cluster.value("/k")).contains("2");
         undo();
@@ -207,13 +206,13 @@ class JournaledKeysTest {
     void undoReportsConcurrentChangeWithBothValues(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
-        keys.save(TreePath.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         cluster.put("/k", "theirs");
         TaskReport report = undo();
         assertThat(report.doneCount()).isZero();
         assertThat(report.failures()).singleElement().isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-            assertThat(changed.wanted().flatMap(KeyNode::value)).contains(Bytes.of("1"));
-            assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
+            assertThat(changed.wanted().flatMap(Stored::value)).contains(Bytes.of("1"));
+            assertThat(changed.now().flatMap(Stored::value)).contains(Bytes.of("theirs"));
         });
         assertThat(cluster.value("/k")).contains("theirs");
         assertThat(journalHolder.journal().nextUndo())
@@ -226,7 +225,7 @@ class JournaledKeysTest {
     void undoOfDeleteKeepsRecreatedKey(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
-        keys.write(new Write.Delete(TreePath.of("/k"), Guard.modRevision(read)));
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(read)));
         cluster.put("/k", "theirs");
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
         assertThat(cluster.value("/k")).contains("theirs");
@@ -238,7 +237,7 @@ class JournaledKeysTest {
         cluster.put("/d/a/x", "1");
         cluster.put("/d/b", "2");
         cluster.put("/d/_hidden", "3");
-        keys.write(new Write.DeletePrefix(TreePath.of("/d")));
+        keys.write(TreePath.of("/d").deleteAll());
         assertThat(cluster.paths()).isEmpty();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.paths()).containsExactly("/d", "/d/a", "/d/a/x", "/d/b");
@@ -253,8 +252,8 @@ class JournaledKeysTest {
         cluster.put("/a/k", "1");
         cluster.put("/b/k", "2");
         Mutation deletes = new Mutation(List.of(
-                Mutation.Group.of(new Write.DeletePrefix(TreePath.of("/a"))),
-                Mutation.Group.of(new Write.DeletePrefix(TreePath.of("/b")))));
+                Mutation.Group.of(TreePath.of("/a").deleteAll()),
+                Mutation.Group.of(TreePath.of("/b").deleteAll())));
         clock.call(Executors.callable(() -> keys.apply(deletes, 2, () -> false, _ -> {})));
         assertThat(cluster.paths()).isEmpty();
 
@@ -266,11 +265,11 @@ class JournaledKeysTest {
     void redoOfDeleteKeepsDirectoryWithNewKey() {
         cluster.use(ApiVersion.V2);
         cluster.put("/d/a", "1");
-        keys.write(new Write.DeletePrefix(TreePath.of("/d")));
+        keys.write(TreePath.of("/d").deleteAll());
         undo();
         cluster.put("/d/new", "theirs");
         TaskReport report = redo();
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(TreePath.of("/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/d")));
         assertThat(cluster.paths()).containsExactly("/d", "/d/new");
     }
 
@@ -280,13 +279,13 @@ class JournaledKeysTest {
         for (int i = 0; i < 4; i++) {
             cluster.put("/d/" + i, "");
         }
-        keys.write(new Write.DeletePrefix(TreePath.of("/d")));
+        keys.write(TreePath.of("/d").deleteAll());
         assertThat(cluster.paths()).isEmpty();
         assertThat(keys.isUndoable(
                         keys.journalHolder().journal().entries().getLast().number()))
                 .isFalse();
         assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/d"), UndoRejection.TOO_LARGE));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.TOO_LARGE));
     }
 
     @Test
@@ -294,9 +293,9 @@ class JournaledKeysTest {
         cluster.use(ApiVersion.V2);
         cluster.put("/a/k", "1");
         KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        move.create(TreePath.of("/b/k"), Bytes.of("1"), Ttl.NONE);
-        move.write(new Write.Delete(TreePath.of("/a/k"), Guard.modRevision(index("/a/k"))));
-        move.write(new DirectoryWrite.Delete(TreePath.of("/a")));
+        move.create(Key.of("/b/k"), Bytes.of("1"), Ttl.NONE);
+        move.write(new Write.Delete(Key.of("/a/k"), Guard.modRevision(index("/a/k"))));
+        move.write(new DirectoryWrite.Delete(Key.of("/a")));
         assertThat(journalHolder.journal().entries()).hasSize(1);
         assertThat(undo().doneCount()).isEqualTo(3);
         assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b");
@@ -305,8 +304,8 @@ class JournaledKeysTest {
     @Test
     void restoresRemainingTtl() {
         cluster.use(ApiVersion.V2);
-        keys.create(TreePath.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
-        keys.save(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
         clock.advance(Duration.ofSeconds(20));
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.takeWrites().getLast())
@@ -316,9 +315,9 @@ class JournaledKeysTest {
 
     @Test
     void restoresValueWithoutChangingTtl() {
-        keys.create(TreePath.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
-        keys.save(TreePath.of("/k"), Bytes.of("2"), same, index("/k"));
+        keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));
         long lease = cluster.node("/k").orElseThrow().lease();
         clock.advance(Duration.ofSeconds(45));
         cluster.cluster().http("POST", "/v3/lease/keepalive", "{\"ID\":\"%d\"}".formatted(lease));
@@ -334,25 +333,24 @@ class JournaledKeysTest {
     @Test
     void doesNotRestoreExpiredKey() {
         cluster.use(ApiVersion.V2);
-        keys.create(TreePath.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
-        keys.write(new Write.Delete(TreePath.of("/k"), Guard.modRevision(index("/k"))));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
         clock.advance(Duration.ofSeconds(60));
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/k"), UndoRejection.EXPIRED));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRejection.EXPIRED));
     }
 
     @Test
     void undoesDirectoryTtlOnlyIfUnchanged() {
         cluster.use(ApiVersion.V2);
         cluster.mkdir("/d");
-        keys.write(new DirectoryWrite.Update(TreePath.of("/d"), new Ttl.Seconds(60)));
-        keys.write(new DirectoryWrite.Update(TreePath.of("/d"), new Ttl.Seconds(90)));
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(90)));
         clock.advance(Duration.ofSeconds(10));
         assertThat(undo().isAllDone()).isTrue();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.node("/d").flatMap(KeyNode::ttl)).isEmpty();
         redo();
-        cluster.write(new DirectoryWrite.Update(TreePath.of("/d"), new Ttl.Seconds(5)));
+        cluster.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(5)));
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
     }
 
@@ -361,19 +359,18 @@ class JournaledKeysTest {
     void recordsUnknownOutcomesButNotFailures(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "0").node().modRevision();
-        assertThat(keys.save(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE, read + 1))
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read + 1))
                 .isInstanceOf(WriteOutcome.Conflict.class);
         cluster.member().kill();
-        assertThat(keys.save(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE, read))
-                .isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read)).isInstanceOf(WriteOutcome.Rejected.class);
         cluster.member().start();
         assertThat(journalHolder.journal().entries()).isEmpty();
 
         cluster.traffic().dropNextResponse(SentRequest::isWrite, cluster.member()::kill);
-        keys.save(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read);
         cluster.member().start();
         assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/k"), UndoRejection.OUTCOME_UNKNOWN));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRejection.OUTCOME_UNKNOWN));
     }
 
     @ParameterizedTest
@@ -381,8 +378,8 @@ class JournaledKeysTest {
     void undoStopsWhileUnreachableAndCanBeResumed(ApiVersion api) {
         cluster.use(api);
         KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
-        both.create(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE);
-        both.create(TreePath.of("/b"), Bytes.of("2"), Ttl.NONE);
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         cluster.member().kill();
         TaskReport stopped = undo();
         cluster.member().start();
@@ -394,24 +391,24 @@ class JournaledKeysTest {
 
     @Test
     void newChangeClearsRedo() {
-        keys.create(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         undo();
         assertThat(journalHolder.journal().nextRedo()).isPresent();
-        keys.create(TreePath.of("/b"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
         assertThat(journalHolder.journal().nextRedo()).isEmpty();
     }
 
     @Test
     void evictsOldestEntriesAtLimits() {
         for (String key : List.of("/1", "/2", "/3")) {
-            keys.create(TreePath.of(key), Bytes.of(""), Ttl.NONE);
+            keys.create(TreePath.of(key).key(), Bytes.of(""), Ttl.NONE);
         }
         assertThat(journalHolder.journal().entries()).hasSize(3);
-        keys.create(TreePath.of("/4"), Bytes.of(""), Ttl.NONE);
+        keys.create(Key.of("/4"), Bytes.of(""), Ttl.NONE);
         assertThat(journalHolder.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/2", "/3", "/4");
-        keys.create(TreePath.of("/5"), Bytes.of("x".repeat(200)), Ttl.NONE);
+        keys.create(Key.of("/5"), Bytes.of("x".repeat(200)), Ttl.NONE);
         assertThat(journalHolder.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/5");
@@ -421,21 +418,21 @@ class JournaledKeysTest {
     void listsValuesThatLostNonUtf8BytesBeforeUndo() {
         cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
-        keys.save(TreePath.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = journalHolder.journal().entries().getFirst();
-        assertThat(UndoRun.corrupt(entry, Direction.UNDO)).containsExactly(TreePath.of("/k"));
+        assertThat(UndoRun.corrupt(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
         assertThat(UndoRun.corrupt(entry, Direction.REDO)).isEmpty();
     }
 
     @Test
     void reportsRefreshesAndHiddenKeysThatWatchesOmit() {
         cluster.use(ApiVersion.V2);
-        keys.create(TreePath.of("/k"), Bytes.of("1"), Ttl.NONE);
-        keys.create(TreePath.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
-        keys.write(new Write.SetTtl(TreePath.of("/k"), new Ttl.Seconds(5), Guard.NONE));
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
+        keys.write(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(5), Guard.NONE));
         undo();
         assertThat(silentEvents)
-                .extracting(event -> event.node().key())
+                .extracting(event -> event.node().path())
                 .containsExactly(TreePath.of("/_h/k"), TreePath.of("/k"));
     }
 
@@ -443,8 +440,8 @@ class JournaledKeysTest {
     void cancelledUndoLeavesRemainingChanges() {
         cluster.use(ApiVersion.V2);
         KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
-        both.create(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE);
-        both.create(TreePath.of("/b"), Bytes.of("2"), Ttl.NONE);
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         JournalEntry entry = journalHolder.journal().entries().getFirst();
         TaskReport report = clock.call(() -> new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
             @Override
@@ -467,11 +464,11 @@ class JournaledKeysTest {
         cluster.put("/a", "1");
         KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         cluster.traffic().dropNextResponse(SentRequest.named("DELETE"), cluster.member()::kill);
-        Mutation.Group group = Mutation.Group.of(
-                Write.create(TreePath.of("/b"), Bytes.of("1"), Ttl.NONE), Write.delete(TreePath.of("/a")));
+        Mutation.Group group =
+                Mutation.Group.of(Write.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), Write.delete(Key.of("/a")));
         clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {})));
         cluster.member().start();
-        assertThat(undo().failures()).contains(new TaskFailure.Impossible(TreePath.of("/b"), UndoRejection.ONLY_COPY));
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRejection.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Differences;
@@ -56,7 +57,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 planner().compareDirectory(reader.session().keys(), Transfer.Kind.COPY, route, Scope.BOTH);
         for (String key : ModelRun.atOrBelow(source, shown)) {
             assertThat(preview.plan().unreadable().source().stream()
-                            .anyMatch(range -> range.contains(TreePath.of(key))))
+                            .anyMatch(range -> range.contains(TreePath.of(key).key())))
                     .as("whether the preview names a range with %s", key)
                     .isNotEqualTo(reader.isPermitted().test(key));
         }
@@ -107,11 +108,11 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         edits.removeIf(edit ->
                 edit.before().equals(edit.after()) || !user.isPermitted().test(edit.key()));
 
-        List<TreePath> offered = preview.list().stream()
+        List<Key> offered = preview.list().stream()
                 .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .toList();
-        assertThat(offered.stream().map(TreePath::text))
+        assertThat(offered.stream().map(key -> key.bytes().text()))
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());

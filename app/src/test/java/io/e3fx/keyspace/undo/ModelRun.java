@@ -170,7 +170,7 @@ final class ModelRun {
 
             @Override
             public void child(KeyNode child) {
-                listed.add(child.key().label());
+                listed.add(child.path().label());
             }
 
             @Override
@@ -349,8 +349,9 @@ final class ModelRun {
                 .as("steps reported as done")
                 .isBetween(isOneStep ? Math.min(1, applied) : applied, possible);
         assertThat(report.failures().isEmpty()).isEqualTo(report.doneCount() == report.totalCount());
-        Set<String> failed =
-                report.failures().stream().map(failure -> failure.key().text()).collect(Collectors.toSet());
+        Set<String> failed = report.failures().stream()
+                .map(failure -> failure.key().bytes().text())
+                .collect(Collectors.toSet());
         assertThat(verdict.applied().stream().flatMap(List::stream).map(Edit::key))
                 .as("keys reported as left")
                 .noneMatch(key -> failed.contains(key) && !verdict.foreignKeys().contains(key));
@@ -436,12 +437,15 @@ final class ModelRun {
         long modRevision = read(TreePath.of(key).own()).modRevision();
         return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
             WriteOutcome result = isNew
-                    ? access.create(TreePath.of(free), Bytes.of(value), new Ttl.Seconds(3600))
-                    : access.save(TreePath.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
+                    ? access.create(TreePath.of(free).key(), Bytes.of(value), new Ttl.Seconds(3600))
+                    : access.save(
+                            TreePath.of(key).key(), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
             List<TaskFailure> failures = result instanceof WriteOutcome.Applied
                     ? List.of()
                     : List.of(MutationTask.failure(
-                            new Mutation.Step(0, Write.delete(TreePath.of(edit.key())), result), Optional.empty()));
+                            new Mutation.Step(
+                                    0, Write.delete(TreePath.of(edit.key()).key()), result),
+                            Optional.empty()));
             return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
         });
     }

@@ -9,10 +9,11 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -65,7 +66,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     @Test
     void reportsTtlUntilKeyExpires() throws Exception {
-        assertThat(keys.create(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(2)))
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         for (var found = keys.findInTree(TreePath.of("/a"));
                 found.isPresent();
@@ -107,10 +108,10 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
             return CuttableProxy.ProxyAction.FORWARD;
         });
 
-        assertThat(task(Activity.WRITE).create(TreePath.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
+        assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
                 .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(sent).hasValue(2);
-        assertThat(((KeyEntry) read("/a")).version()).isOne();
+        assertThat(((KeyRow) read("/a")).entry().version()).isOne();
     }
 
     @Test

@@ -13,8 +13,10 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -104,7 +106,7 @@ abstract class V3WritesScenarios {
     @Test
     void lostResponseDoesNotRevokeNewLease() {
         AtomicBoolean wasLost = loseResponseWhen(() -> value("/a").equals("v"), () -> {});
-        WriteOutcome result = task(Activity.WRITE).create(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
+        WriteOutcome result = task(Activity.WRITE).create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
         assertThat(wasLost).isTrue();
         assertThat(result).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/a")).isEqualTo("v");
@@ -120,7 +122,7 @@ abstract class V3WritesScenarios {
     void rejectedWriteRevokesNewLease() throws Exception {
         put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
                 .isInstanceOf(WriteOutcome.Conflict.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
@@ -149,7 +151,7 @@ abstract class V3WritesScenarios {
     void undoOfEditOrTtlChangeKeepsLease() throws Exception {
         long lease = putLeased("/a");
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
-            keys.save(TreePath.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
+            keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
             assertThat(value("/a")).isEqualTo("v");
             assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
@@ -159,10 +161,10 @@ abstract class V3WritesScenarios {
     @Test
     void undoDoesNotRestoreAKeyWhoseLeaseIsGone() throws Exception {
         long lease = putLeased("/a");
-        keys.write(Write.delete(TreePath.of("/a")));
+        keys.write(Write.delete(Key.of("/a")));
         other.leases().revoke(lease);
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/a"), UndoRejection.EXPIRED));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRejection.EXPIRED));
         assertThat(value("/a")).isEmpty();
     }
 
@@ -171,7 +173,7 @@ abstract class V3WritesScenarios {
         put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
         put("/a", "theirs");
-        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(TreePath.of("/a"));
+        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(Key.of("/a"));
         assertThat(value("/b")).isEqualTo("only copy");
     }
 
@@ -180,10 +182,9 @@ abstract class V3WritesScenarios {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.IMPORT, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey(TreePath.of("/b/1")).orElseThrow().keys())
-                .containsExactly(TreePath.of("/b/1"), TreePath.of("/b/2"), TreePath.of("/b/3"));
-        assertThat(other.leases().ofKey(TreePath.of("/b/4")).orElseThrow().keys())
-                .containsExactly(TreePath.of("/b/4"));
+        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
+                .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
+        assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
         assertThat(plan(Kind.IMPORT, "/a/4", "/c").isPlain())
                 .as("skips the preview")
                 .isFalse();
@@ -193,8 +194,7 @@ abstract class V3WritesScenarios {
     void unguardedDirectoryDeleteIsNotSentTwice() {
         put("/d/old", "v");
         loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeletePrefix(TreePath.of("/d"))))
-                .isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(task(Activity.DELETE).write(TreePath.of("/d").deleteAll())).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/d/new")).isEqualTo("v");
     }
 
@@ -220,7 +220,7 @@ abstract class V3WritesScenarios {
         assertThat(report.totalCount()).isEqualTo(5);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder(TreePath.of("/d/modified"), TreePath.of("/d/sub/new"))
+                .containsExactlyInAnyOrder(Key.of("/d/modified"), Key.of("/d/sub/new"))
                 .allMatch(key -> value(key.toString()).equals("theirs"));
         assertThat(keysOf(lease)).isEmpty();
     }
@@ -244,13 +244,13 @@ abstract class V3WritesScenarios {
     void reattachesRestoredKeyToSurvivingLease() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
-        Writes.applied(other, Write.delete(TreePath.of("/restored/alive")));
+        Writes.applied(other, Write.delete(Key.of("/restored/alive")));
         var deleted = session.past().orElseThrow().deleted(TreePath.of("/restored"), 10_000);
         List<KeyEntry> nodes = new ArrayList<>();
         for (Deletion deletion : deleted.deletions()) {
             KeyAccess before = session.pastRevisions().orElseThrow().keysAt(deletion.revision() - 1);
             List<TreePath> names = List.of(deletion.keys().getFirst().key());
-            nodes.addAll(before.readAll(names));
+            nodes.addAll(before.readAll(names.stream().map(TreePath::key).toList()));
         }
 
         assertThat(run(Plan.restoring(nodes, clock.instant())).isAllDone()).isTrue();
@@ -345,7 +345,7 @@ abstract class V3WritesScenarios {
         Plan plan = plan(Kind.IMPORT, "/", "/copy");
 
         assertThat(run(plan).failures())
-                .containsExactly(new TaskFailure.Blocked(TreePath.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
+                .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
         assertThat(value("/copy/k")).isEqualTo("with a slash");
     }
 
@@ -355,10 +355,10 @@ abstract class V3WritesScenarios {
         long shown = read("/a").modRevision();
         loseResponseWhen(() -> value("/a").equals("mine"), () -> put("/a", "theirs"));
 
-        assertThat(keys.save(TreePath.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
+        assertThat(keys.save(Key.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
                 .isInstanceOfSatisfying(
                         WriteOutcome.Applied.class,
-                        done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
+                        done -> assertThat(done.event().prevNode().flatMap(Stored::value))
                                 .contains(Bytes.of("old")));
         assertThat(value("/a")).isEqualTo("theirs");
     }
@@ -367,7 +367,7 @@ abstract class V3WritesScenarios {
     void doesNotRetryCreateAfterLostResponseAndConcurrentDelete() {
         loseResponseWhen(() -> value("/a").equals("v"), () -> delete("/a"));
 
-        assertThat(keys.create(TreePath.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(value("/a")).isEmpty();
     }
 
@@ -404,7 +404,7 @@ abstract class V3WritesScenarios {
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
 
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(TreePath.of("/d/"), UndoRejection.TOO_LARGE));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/d/"), UndoRejection.TOO_LARGE));
     }
 
     @Test
@@ -448,7 +448,7 @@ abstract class V3WritesScenarios {
         Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
         List<KeyEntry> nodes = IntStream.range(0, count)
                 .mapToObj(i -> new KeyEntry(
-                        TreePath.of(name.apply(i)),
+                        TreePath.of(name.apply(i)).key(),
                         value,
                         Optional.empty(),
                         Optional.empty(),
@@ -480,14 +480,14 @@ abstract class V3WritesScenarios {
     private long putLeased(String... paths) throws Exception {
         long lease = other.leases().grant(Duration.ofSeconds(600));
         for (String path : paths) {
-            Writes.applied(other, Write.put(TreePath.of(path), Bytes.of("v"), new Ttl.OnLease(lease)));
+            Writes.applied(other, Write.put(TreePath.of(path).key(), Bytes.of("v"), new Ttl.OnLease(lease)));
         }
         return lease;
     }
 
     private List<String> keysOf(long lease) throws Exception {
         return other.leases().read(lease).orElseThrow().keys().stream()
-                .map(TreePath::toString)
+                .map(Key::toString)
                 .toList();
     }
 

@@ -1,7 +1,6 @@
 package io.e3fx.client;
 
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,7 +26,7 @@ public final class RejectedException extends EtcdException {
         this.endpoint = endpoint;
     }
 
-    public static RejectedException notFound(TreePath key) {
+    public static RejectedException notFound(Key key) {
         return new RejectedException(new EtcdError.Plain(
                 Reason.NOT_FOUND, 404, "Key not found", Optional.of(key.toString()), OptionalLong.empty()));
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -217,10 +218,10 @@ public final class NodeCache {
         }
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {
             for (int i = 0; i < ROUNDS; i++) {
-                write(client, Write.put(TreePath.of("/training"), Bytes.of("value " + i), Ttl.NONE));
+                write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
                 client.exists(TreePath.of("/training"));
             }
-            write(client, Write.delete(TreePath.of("/training")));
+            write(client, Write.delete(Key.of("/training")));
         }
     }
 

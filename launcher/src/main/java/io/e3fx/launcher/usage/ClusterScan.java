@@ -4,9 +4,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.v3.V3Client;
 import java.time.Duration;
@@ -65,8 +65,12 @@ public final class ClusterScan {
             private long keys;
 
             @Override
-            public void entry(KeyEntry entry) {
-                tally.add(entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
+            public void entry(KeyRow entry) {
+                tally.add(
+                        entry.path().bytes(),
+                        entry.value().orElseThrow().size(),
+                        entry.entry().version(),
+                        0);
                 keys++;
             }
 

@@ -10,7 +10,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KeyAccessTest {
     private static final TreePath KEY = TreePath.of("/dir/key");
     private static final Bytes VALUE = Bytes.of("value");
-    private static final Write CREATE = Write.create(KEY, VALUE, Ttl.NONE);
+    private static final Write CREATE = Write.create(KEY.key(), VALUE, Ttl.NONE);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -43,24 +42,24 @@ class KeyAccessTest {
         KeyAccess keys = connect(api, kit.options());
         Guard stale = Guard.modRevision(1000);
         assertThat(List.of(
-                        Write.update(KEY, VALUE, Ttl.NONE),
-                        Write.delete(KEY),
-                        new Write.Delete(KEY, Guard.NONE),
-                        new Write.Delete(KEY, stale),
-                        new Write.DeletePrefix(KEY),
-                        new Write.SetTtl(KEY, new Ttl.Seconds(60), Guard.NONE)))
+                        Write.update(KEY.key(), VALUE, Ttl.NONE),
+                        Write.delete(KEY.key()),
+                        new Write.Delete(KEY.key(), Guard.NONE),
+                        new Write.Delete(KEY.key(), stale),
+                        KEY.deleteAll(),
+                        new Write.SetTtl(KEY.key(), new Ttl.Seconds(60), Guard.NONE)))
                 .map(keys::write)
-                .containsOnly(new WriteOutcome.Conflict(KEY, Optional.empty()));
+                .containsOnly(new WriteOutcome.Conflict(KEY.key(), Optional.empty()));
 
-        KeyNode current = Writes.applied(client, CREATE).node();
+        Stored current = Writes.applied(client, CREATE).node();
 
         assertThat(List.of(
                         CREATE,
-                        new Write.Put(KEY, VALUE, Ttl.NONE, stale),
-                        new Write.Delete(KEY, Guard.value(Bytes.of("other"))),
-                        new Write.SetTtl(KEY, new Ttl.Seconds(60), stale)))
+                        new Write.Put(KEY.key(), VALUE, Ttl.NONE, stale),
+                        new Write.Delete(KEY.key(), Guard.value(Bytes.of("other"))),
+                        new Write.SetTtl(KEY.key(), new Ttl.Seconds(60), stale)))
                 .map(keys::write)
-                .containsOnly(new WriteOutcome.Conflict(KEY, Optional.of(current)));
+                .containsOnly(new WriteOutcome.Conflict(KEY.key(), Optional.of(current)));
     }
 
     @Test
@@ -69,7 +68,7 @@ class KeyAccessTest {
         Writes.applied(client, CREATE);
         cluster.traffic().refuseNext(SentRequest::isRead);
 
-        assertThat(keys.save(KEY, VALUE, Ttl.NONE, 1000)).isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(keys.save(KEY.key(), VALUE, Ttl.NONE, 1000)).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
     @Test
@@ -78,11 +77,11 @@ class KeyAccessTest {
         Guard empty = Guard.value(Bytes.EMPTY);
 
         assertThat(List.<Write>of(
-                        new Write.Put(KEY, VALUE, Ttl.NONE, empty),
-                        new Write.Delete(KEY, empty),
-                        new Write.SetTtl(KEY, new Ttl.Seconds(60), empty),
-                        new Write.Delete(KEY, Guard.ABSENT),
-                        new Write.DeletePrefix(KEY, OptionalLong.of(1))))
+                        new Write.Put(KEY.key(), VALUE, Ttl.NONE, empty),
+                        new Write.Delete(KEY.key(), empty),
+                        new Write.SetTtl(KEY.key(), new Ttl.Seconds(60), empty),
+                        new Write.Delete(KEY.key(), Guard.ABSENT),
+                        KEY.deleteAll(OptionalLong.of(1))))
                 .map(keys::write)
                 .hasOnlyElementsOfType(WriteOutcome.Rejected.class);
         assertThat(cluster.traffic().takeRequests()).isEmpty();
@@ -92,7 +91,7 @@ class KeyAccessTest {
     void lostV2WriteStaysUnknownDespiteEarlierIdenticalWrite() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
-        Writes.applied(client, Write.delete(KEY));
+        Writes.applied(client, Write.delete(KEY.key()));
         cluster.traffic().dropNextRequest(SentRequest::isWrite);
 
         assertThat(keys.write(CREATE)).isInstanceOf(WriteOutcome.Unknown.class);

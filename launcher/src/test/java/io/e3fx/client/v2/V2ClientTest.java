@@ -103,7 +103,7 @@ class V2ClientTest {
 
                 @Override
                 public void child(KeyNode child) {
-                    reported.add(child.key().toString());
+                    reported.add(child.path().toString());
                 }
 
                 @Override

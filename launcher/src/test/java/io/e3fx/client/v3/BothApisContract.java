@@ -6,6 +6,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -36,7 +37,7 @@ interface BothApisContract extends ContractPart {
         assertRejected(() -> client.compareAndDelete("/two/a", Guard.modRevision(created)), ErrorCode.COMPARE_FAILED);
         assertRejected(() -> client.deleteDirectory("/two"), ErrorCode.DIRECTORY_NOT_EMPTY);
         assertThat(client.get("/two/a").value().value()).contains(Bytes.of("2 & \u00fc"));
-        assertThat(connect().keys().readAll(List.of(TreePath.of("/two/a")))).isEmpty();
+        assertThat(connect().keys().readAll(List.of(Key.of("/two/a")))).isEmpty();
         client.deleteRecursively("/two");
         assertRejected(() -> client.get("/two/a"), Reason.NOT_FOUND);
     }
@@ -83,7 +84,7 @@ interface BothApisContract extends ContractPart {
             long created = set(client, "/expiring", new Ttl.Seconds(2));
             assertThat(watch.next().orElseThrow().node().modRevision()).isEqualTo(created);
             Event expired = watch.next().orElseThrow();
-            assertThat(expired.node().key()).isEqualTo(TreePath.of("/expiring"));
+            assertThat(expired.node().path()).isEqualTo(TreePath.of("/expiring"));
             assertThat(expired.label()).isEqualTo(api == ApiVersion.V2 ? "expire" : "delete");
             assertThat(clock.since(start)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(60));
         }
@@ -101,7 +102,7 @@ interface BothApisContract extends ContractPart {
     }
 
     private static long set(ClusterClient client, String key, Ttl ttl) throws Exception {
-        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of("v"), ttl))
+        return Writes.applied(client, Write.put(TreePath.of(key).key(), Bytes.of("v"), ttl))
                 .node()
                 .modRevision();
     }

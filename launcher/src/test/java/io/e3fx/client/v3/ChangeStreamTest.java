@@ -119,7 +119,7 @@ class ChangeStreamTest {
             assertThat(watch.catchUp(
                             REVISION,
                             event -> delivered.add(event.label().toUpperCase(Locale.ROOT) + " "
-                                    + event.node().key())))
+                                    + event.node().path())))
                     .isTrue();
         }
     }

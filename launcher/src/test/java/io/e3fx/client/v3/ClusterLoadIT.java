@@ -9,6 +9,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
@@ -17,6 +18,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
@@ -176,7 +178,10 @@ class ClusterLoadIT {
         for (int count : List.of(MAX_TXN_OPS, MAX_TXN_OPS + 1, 100)) {
             List<String> keys = names(count, i -> "/ops" + count + "/" + i);
             put(keys);
-            assertThat(client.keys().readAll(keys.stream().map(TreePath::of).toList()))
+            assertThat(client.keys()
+                            .readAll(keys.stream().map(TreePath::of).toList().stream()
+                                    .map(TreePath::key)
+                                    .toList()))
                     .extracting(node -> node.value().orElseThrow().text())
                     .isEqualTo(keys);
         }
@@ -189,13 +194,15 @@ class ClusterLoadIT {
         List<TreePath> keys =
                 names(16, "/rows/%02d"::formatted).stream().map(TreePath::of).toList();
         for (TreePath key : keys) {
-            Writes.applied(writer, Write.put(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
+            Writes.applied(writer, Write.put(key.key(), Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
         }
         Children children = list("/rows", new Children(false));
         assertThat(children.nodes).hasSize(16).allMatch(node -> node.lease() != 0);
         assertThat(children.bytes).isLessThan(2000);
         assertThat(requests).hasValue(2);
-        assertThat(client.keys().readAll(keys)).extracting(KeyNode::key).isEqualTo(keys);
+        assertThat(client.keys().readAll(keys.stream().map(TreePath::key).toList()))
+                .extracting(KeyEntry::key)
+                .isEqualTo(keys.stream().map(TreePath::key).toList());
         assertThat(requests).hasValue(3);
         assertThat(client.keys().leaseExpiration(children.nodes.getFirst().lease()))
                 .isPresent();
@@ -245,7 +252,7 @@ class ClusterLoadIT {
         connect(kind);
         Bytes value = Bytes.of(new byte[1_000_000]);
         for (int i = 0; i < 20; i++) {
-            Writes.applied(writer, Write.put(TreePath.of("/heavy/" + i), value, Ttl.NONE));
+            Writes.applied(writer, Write.put(Key.of("/heavy/" + i), value, Ttl.NONE));
         }
         Children children = new Children(true) {
             @Override
@@ -274,7 +281,7 @@ class ClusterLoadIT {
             requests.set(0);
             for (int i = 0; i < 10; i++) {
                 long lease = KeyExpirations.grant(writer.calls(), 600);
-                Writes.applied(writer, Write.put(TreePath.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
+                Writes.applied(writer, Write.put(Key.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
                 KeyNode node = until(watch, "/leased/" + i).getLast().node();
                 assertThat(node.lease()).isEqualTo(lease);
                 assertThat(node.expiration()).isEmpty();
@@ -293,10 +300,10 @@ class ClusterLoadIT {
         try (WatchStream watch = client.follow(TreePath.of("/queue"), 0)) {
             requests.set(0);
             for (String key : keys) {
-                Writes.applied(writer, Write.delete(TreePath.of(key)));
+                Writes.applied(writer, Write.delete(TreePath.of(key).key()));
                 assertThat(until(watch, key)).hasSize(1);
             }
-            assertThat(watch.next().orElseThrow().node().key()).isEqualTo(TreePath.of("/queue/jobs"));
+            assertThat(watch.next().orElseThrow().node().path()).isEqualTo(TreePath.of("/queue/jobs"));
             assertThat(requests).hasValueLessThanOrEqualTo(3);
         }
     }
@@ -311,7 +318,7 @@ class ClusterLoadIT {
         list("/locks", new Children(false));
         try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
             for (String key : keys) {
-                Writes.applied(writer, Write.delete(TreePath.of(key)));
+                Writes.applied(writer, Write.delete(TreePath.of(key).key()));
             }
             long last = set("/zz-last");
             requests.set(0);
@@ -386,7 +393,7 @@ class ClusterLoadIT {
     }
 
     private long set(String key) throws EtcdException, InterruptedException {
-        return Writes.applied(writer, Write.put(TreePath.of(key), Bytes.of("v"), Ttl.NONE))
+        return Writes.applied(writer, Write.put(TreePath.of(key).key(), Bytes.of("v"), Ttl.NONE))
                 .node()
                 .modRevision();
     }
@@ -401,7 +408,7 @@ class ClusterLoadIT {
         List<Event> events = new ArrayList<>();
         do {
             events.add(watch.next().orElseThrow());
-        } while (!events.getLast().node().key().equals(TreePath.of(key)));
+        } while (!events.getLast().node().path().equals(TreePath.of(key)));
         return events;
     }
 
@@ -437,7 +444,7 @@ class ClusterLoadIT {
         }
 
         @Override
-        public void entry(KeyEntry entry) {
+        public void entry(KeyRow entry) {
             child(entry);
         }
 

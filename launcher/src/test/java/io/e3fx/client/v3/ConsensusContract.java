@@ -7,13 +7,14 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.Health;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 interface ConsensusContract extends ContractPart {
 
-    Write PUT = Write.put(TreePath.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
+    Write PUT = Write.put(Key.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
     PutRequest RAW_PUT = PutRequest.newBuilder()
             .setKey(Pairs.bytes(PUT.key().bytes()))
             .setValue(Pairs.bytes(PUT.value()))
@@ -83,7 +84,7 @@ interface ConsensusContract extends ContractPart {
                     .isGreaterThan(term);
             assertThat(v3.leases().renew(lease)).isEqualTo(Duration.ofSeconds(300));
             assertThat(v2.via(next).stats().value().role()).isEqualTo(MemberStats.Role.LEADER);
-            KeyNode written = Writes.applied(v2, PUT).node();
+            Stored written = Writes.applied(v2, PUT).node();
             assertThat(watch.next().orElseThrow().node()).isEqualTo(written);
         }
     }

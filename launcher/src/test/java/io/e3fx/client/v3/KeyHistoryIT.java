@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumingThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
@@ -16,6 +17,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyHistory.Coverage;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch.Scope;
@@ -100,7 +102,7 @@ class KeyHistoryIT {
     @Test
     void doesNotFetchUnrelatedKeys() throws Exception {
         set("/small/a", "1");
-        Writes.applied(client, Write.delete(TreePath.of("/small/a")));
+        Writes.applied(client, Write.delete(Key.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
         long before = responseBytes();
         Past directory = past(client, "/small", Scope.SUBTREE);
@@ -181,10 +183,10 @@ class KeyHistoryIT {
     void clientAtPastRevisionOmitsTtlsAndRejectsWrites() throws Exception {
         set("/then/sub/gone", "1");
         TreePath leased = TreePath.of("/then/leased");
-        KeyNode before = Writes.applied(client, Write.put(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
+        Stored before = Writes.applied(client, Write.put(leased.key(), Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
                 .node();
         ClusterClient pinned = client.at(before.modRevision());
-        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/then")));
+        Writes.applied(client, TreePath.of("/then").deleteAll());
         set("/then/leased", "new");
         long newest = set("/then/later", "new");
 
@@ -195,11 +197,12 @@ class KeyHistoryIT {
         assertThat(read.value()).hasValue(Bytes.of("old"));
         assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
         assertThat(read.expiration()).isEmpty();
-        assertThat(pinned.keys().readAll(List.of(leased, TreePath.of("/then/later"))))
-                .containsExactly((KeyEntry) read);
+        assertThat(pinned.keys().readAll(List.of(leased.key(), Key.of("/then/later"))))
+                .containsExactly(((KeyRow) read).entry());
         assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modRevision()));
 
-        assertThatThrownBy(() -> Writes.applied(pinned, Write.delete(leased))).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> Writes.applied(pinned, Write.delete(leased.key())))
+                .hasMessageContaining("read-only");
         assertThat(client.confirm().etcdIndex()).hasValue(newest);
         assertThatThrownBy(() -> children(client.at(newest + 1), "/", () -> null))
                 .hasMessageContaining("future revision");
@@ -217,7 +220,7 @@ class KeyHistoryIT {
         };
         // Listing the root takes several requests, so the compaction falls between two of them.
         assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
-        assertThatThrownBy(() -> pinned.keys().readAll(List.of(TreePath.of("/pin/b"))))
+        assertThatThrownBy(() -> pinned.keys().readAll(List.of(Key.of("/pin/b"))))
                 .hasMessageContaining("compacted");
         assertThatThrownBy(() -> children(pinned, "/pin", () -> null)).hasMessageContaining("compacted");
     }
@@ -227,14 +230,14 @@ class KeyHistoryIT {
     void compactionTruncatesHistory() throws Exception {
         long first = set("/a/key", "1");
         set("/a/key", "2");
-        Writes.applied(client, Write.delete(TreePath.of("/a/key")));
+        Writes.applied(client, Write.delete(Key.of("/a/key")));
         set("/a/key", "3");
         set("/ab", "no part of it");
         long compacted = set("/a/b/c", "4");
         assertThat(past(client, "/a/key", Scope.KEY).changes)
                 .containsExactly(
                         "CREATE /a/key null>1", "SET /a/key 1>2", "DELETE /a/key 2>null", "CREATE /a/key null>3");
-        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/a")));
+        Writes.applied(client, TreePath.of("/a").deleteAll());
         assertThat(past(client, "/a/key", Scope.KEY).changes).hasSize(5).endsWith("DELETE /a/key 3>null");
 
         long newest = set("/a/key", "5");
@@ -260,8 +263,8 @@ class KeyHistoryIT {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         long revision = set("/app/other", "3");
-        Writes.applied(client, Write.delete(TreePath.of("/app/mine/b")));
-        Writes.applied(client, Write.delete(TreePath.of("/app/other")));
+        Writes.applied(client, Write.delete(Key.of("/app/mine/b")));
+        Writes.applied(client, Write.delete(Key.of("/app/other")));
         member.enableAuth();
         try (V3Client user = connect(member.options().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
@@ -291,7 +294,7 @@ class KeyHistoryIT {
 
         @Override
         public void child(KeyNode child) {
-            found.add(child.key() + "=" + child.value().orElse(Bytes.EMPTY).text());
+            found.add(child.path() + "=" + child.value().orElse(Bytes.EMPTY).text());
         }
 
         @Override
@@ -323,7 +326,7 @@ class KeyHistoryIT {
         return "%s %s %s>%s"
                 .formatted(
                         event.label().toUpperCase(Locale.ROOT),
-                        event.node().key(),
+                        event.node().path(),
                         event.prevNode().flatMap(KeyNode::value).orElse(null),
                         event.node().value().orElse(null));
     }
@@ -333,7 +336,7 @@ class KeyHistoryIT {
     }
 
     private static long set(String key, String value) throws Exception {
-        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of(value), Ttl.NONE))
+        return Writes.applied(client, Write.put(TreePath.of(key).key(), Bytes.of(value), Ttl.NONE))
                 .node()
                 .modRevision();
     }

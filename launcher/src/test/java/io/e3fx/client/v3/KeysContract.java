@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
@@ -13,6 +14,7 @@ import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
@@ -54,7 +56,7 @@ interface KeysContract extends ContractPart {
         Children inner = list(client, "/t/a");
         assertThat(inner.names()).containsExactlyInAnyOrder("b", "c/", "(a)");
         assertThat(inner.nodes)
-                .filteredOn(node -> node.key().isOwn())
+                .filteredOn(node -> node.path().isOwn())
                 .extracting(KeyNode::value)
                 .containsExactly(Optional.of(Bytes.of("v /t/a")));
         assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
@@ -69,13 +71,13 @@ interface KeysContract extends ContractPart {
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(DirectoryNode.class::isInstance);
-        assertThat(client.keys().readAll(List.of(TreePath.of("/e3w/empty"))))
+        assertThat(client.keys().readAll(List.of(Key.of("/e3w/empty"))))
                 .singleElement()
                 .matches(KeyEntry::isMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
-        Writes.applied(client, Write.delete(TreePath.of("/e3w/empty")));
-        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/e3w/full")));
+        Writes.applied(client, Write.delete(Key.of("/e3w/empty")));
+        Writes.applied(client, TreePath.of("/e3w/full").deleteAll());
         assertThat(list(client, "/").names()).doesNotContain("e3w/");
     }
 
@@ -92,18 +94,18 @@ interface KeysContract extends ContractPart {
         put(client, "s", "3");
         TreePath directory = TreePath.parse("s", ':');
         assertThat(list(client, "/").nodes)
-                .extracting(KeyNode::key)
+                .extracting(KeyNode::path)
                 .contains(directory)
                 .allMatch(path -> path.parent().isRoot());
         requests.set(0);
         Children found = list(client, directory);
         assertThat(requests.get()).isLessThanOrEqualTo(4);
         assertThat(found.nodes)
-                .extracting(node -> node.key().toString())
+                .extracting(node -> node.path().toString())
                 .containsExactlyInAnyOrder("s:a", "s:b/c", "s");
         assertThat(list(client, directory.child("a")).nodes).hasSize(120);
         try (WatchStream watch = client.follow(directory, 0)) {
-            Writes.applied(client, new Write.DeletePrefix(directory.child("a")));
+            Writes.applied(client, directory.child("a").deleteAll());
             put(client, "s:new", "4");
             List<String> events = new ArrayList<>();
             while (!events.contains("CREATE " + directory + ":new")) {
@@ -111,44 +113,41 @@ interface KeysContract extends ContractPart {
             }
             assertThat(events).hasSize(122).contains("DELETE " + directory + ":a/");
         }
-        Writes.applied(client, new Write.DeletePrefix(directory));
-        assertThat(list(client, "/").nodes).extracting(KeyNode::key).doesNotContain(directory);
+        Writes.applied(client, directory.deleteAll());
+        assertThat(list(client, "/").nodes).extracting(KeyNode::path).doesNotContain(directory);
     }
 
     @Test
     default void writesCheckConditionsAndPreserveBinaryValues() throws Exception {
         V3Client client = connect();
         Bytes binary = Bytes.of(new byte[] {0, -1, 'a', -64, 10});
-        Event made = Writes.applied(client, Write.create(TreePath.of("/w/a"), binary, Ttl.NONE));
+        WriteEvent made = Writes.applied(client, Write.create(Key.of("/w/a"), binary, Ttl.NONE));
         assertThat(made.label()).isEqualTo("create");
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
-        conflicts(client, Write.create(TreePath.of("/w/a"), Bytes.of("2"), Ttl.NONE));
+        conflicts(client, Write.create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
         long index = made.node().modRevision();
-        Event swapped = Writes.applied(
+        WriteEvent swapped = Writes.applied(
                 client,
                 new Write.Put(
-                        TreePath.of("/w/a"),
-                        Bytes.of("2"),
-                        new Ttl.Unchanged(Optional.empty()),
-                        Guard.modRevision(index)));
+                        Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Guard.modRevision(index)));
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        conflicts(client, new Write.Put(TreePath.of("/w/a"), Bytes.of("3"), Ttl.NONE, Guard.modRevision(index)));
-        conflicts(client, new Write.Delete(TreePath.of("/w/a"), Guard.modRevision(index)));
-        conflicts(client, Write.update(TreePath.of("/w/none"), Bytes.of("1"), Ttl.NONE));
-        assertRejected(() -> Writes.applied(client, new DirectoryWrite.Delete(TreePath.of("/w"))), Reason.REJECTED);
+        conflicts(client, new Write.Put(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Guard.modRevision(index)));
+        conflicts(client, new Write.Delete(Key.of("/w/a"), Guard.modRevision(index)));
+        conflicts(client, Write.update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE));
+        assertRejected(() -> Writes.applied(client, new DirectoryWrite.Delete(Key.of("/w"))), Reason.REJECTED);
         assertThat(changes(client, TreePath.of("/w/a"), index))
                 .extracting(event -> event.node().value().orElse(Bytes.of("")))
                 .containsExactly(binary, Bytes.of("2"));
-        long before = Writes.applied(client, Write.create(TreePath.of("/w/b"), Bytes.of("1"), Ttl.NONE))
+        long before = Writes.applied(client, Write.create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
                 .node()
                 .modRevision();
-        Writes.applied(client, Write.delete(TreePath.of("/w/b")));
+        Writes.applied(client, Write.delete(Key.of("/w/b")));
         assertThat(changes(client, TreePath.of("/w/b"), before))
                 .extracting(Event::label)
                 .as("events of a key that was created and deleted")
                 .containsExactly("create", "delete");
-        Writes.applied(client, new Write.DeletePrefix(TreePath.of("/w")));
-        conflicts(client, Write.delete(TreePath.of("/w/a")));
+        Writes.applied(client, TreePath.of("/w").deleteAll());
+        conflicts(client, Write.delete(Key.of("/w/a")));
         assertThat(changes(client, TreePath.of("/w/a"), swapped.node().modRevision() + 1))
                 .extracting(Event::label)
                 .containsExactly("delete");
@@ -157,17 +156,17 @@ interface KeysContract extends ContractPart {
     @Test
     default void editKeepsTheLease() throws Exception {
         V3Client client = connect();
-        Event made = Writes.applied(client, Write.put(TreePath.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+        WriteEvent made = Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         Writes.applied(
                 client,
                 new Write.Put(
-                        TreePath.of("/lease/a"),
+                        Key.of("/lease/a"),
                         Bytes.of("2"),
                         new Ttl.Unchanged(Optional.empty()),
                         Guard.modRevision(made.node().modRevision())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
-        Writes.applied(client, Write.put(TreePath.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
         assertThat(list(client, "/lease/a").itself.ttl()).isEmpty();
     }
 
@@ -184,11 +183,11 @@ interface KeysContract extends ContractPart {
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/b");
             put(client, "/live/a", "3");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a own");
-            Writes.applied(client, Write.delete(TreePath.of("/live/a/b")));
+            Writes.applied(client, Write.delete(Key.of("/live/a/b")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/b");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a");
-            Writes.applied(client, Write.delete(TreePath.of("/live/a")));
+            Writes.applied(client, Write.delete(Key.of("/live/a")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/");
         }
@@ -201,19 +200,21 @@ interface KeysContract extends ContractPart {
     default void keyKeepsItsModRevisionWhenItsDirectoryDisappears() throws Exception {
         V3Client client = connect();
         TreePath key = TreePath.of("/uncovered");
-        Event written = Writes.applied(client, Write.put(key, Bytes.of("1"), Ttl.NONE));
+        WriteEvent written = Writes.applied(client, Write.put(key.key(), Bytes.of("1"), Ttl.NONE));
         put(client, "/uncovered/below", "2");
         list(client, "/");
         try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
-            Event deleted = Writes.applied(client, Write.delete(key.child("below")));
+            WriteEvent deleted =
+                    Writes.applied(client, Write.delete(key.child("below").key()));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/below");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/");
             Event uncovered = watch.next().orElseThrow();
             assertThat(uncovered.node().modRevision()).isEqualTo(written.node().modRevision());
-            assertThat(uncovered.revision()).isEqualTo(deleted.revision());
+            assertThat(uncovered.revision()).isEqualTo(deleted.node().modRevision());
             Writes.applied(
                     client,
-                    new Write.Delete(key, Guard.modRevision(uncovered.node().modRevision())));
+                    new Write.Delete(
+                            key.key(), Guard.modRevision(uncovered.node().modRevision())));
         }
     }
 
@@ -257,29 +258,29 @@ interface KeysContract extends ContractPart {
             assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
             try (WatchStream watch = user.follow(TreePath.ROOT, 0)) {
-                Writes.applied(user, Write.put(TreePath.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
+                Writes.applied(user, Write.put(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
                 assertThat(nextEvent(watch)).isEqualTo("CREATE /app/mine/b");
             }
             assertRejected(
-                    () -> Writes.applied(user, Write.put(TreePath.of("/zzz"), Bytes.of("2"), Ttl.NONE)),
+                    () -> Writes.applied(user, Write.put(Key.of("/zzz"), Bytes.of("2"), Ttl.NONE)),
                     Reason.PERMISSION_DENIED);
-            Writes.applied(user, Write.delete(TreePath.of("/app/mine/a")));
-            Writes.applied(user, Write.delete(TreePath.of("/app/mine/b")));
+            Writes.applied(user, Write.delete(Key.of("/app/mine/a")));
+            Writes.applied(user, Write.delete(Key.of("/app/mine/b")));
 
-            long revision = Writes.applied(user, Write.put(TreePath.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
+            long revision = Writes.applied(user, Write.put(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
                     .node()
                     .modRevision();
-            conflicts(user, new Write.DeletePrefix(TreePath.of("/app/mine"), OptionalLong.of(revision - 1)));
-            Writes.applied(user, new Write.DeletePrefix(TreePath.of("/app/mine"), OptionalLong.of(revision)));
+            conflicts(user, TreePath.of("/app/mine").deleteAll(OptionalLong.of(revision - 1)));
+            Writes.applied(user, TreePath.of("/app/mine").deleteAll(OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
 
             Permission ownKey = new Permission(new Permission.Keys.Key(Bytes.of("/app/mine")), Permission.Access.READ);
             AccountAccess accounts =
                     connect(options().withCredentials(Servers.ROOT)).accounts();
             accounts.apply(new AccountChange.GrantPermission("mine", ownKey));
-            Writes.applied(user, Write.put(TreePath.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
+            Writes.applied(user, Write.put(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
             var _ = user.refreshPermissions();
-            Writes.applied(user, new Write.DeletePrefix(TreePath.of("/app/mine")));
+            Writes.applied(user, TreePath.of("/app/mine").deleteAll());
             assertThat(list(user, "/").names()).isEmpty();
         }
     }
@@ -293,9 +294,10 @@ interface KeysContract extends ContractPart {
         V3Client client = recording(requests);
         List<KeyNode> children = withValues(client, "/large");
         try (WatchStream watch = client.follow(TreePath.of("/large"), 0)) {
-            Writes.applied(writer, new Write.DeletePrefix(TreePath.of("/large")));
-            for (KeyNode child :
-                    children.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
+            Writes.applied(writer, TreePath.of("/large").deleteAll());
+            for (KeyNode child : children.stream()
+                    .sorted(Comparator.comparing(KeyNode::path))
+                    .toList()) {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
@@ -364,10 +366,10 @@ interface KeysContract extends ContractPart {
 
     private static String nextEvent(WatchStream watch) throws Exception {
         Event event = watch.next().orElseThrow();
-        return event.label().toUpperCase(Locale.ROOT) + " " + event.node().key()
+        return event.label().toUpperCase(Locale.ROOT) + " " + event.node().path()
                 + (event.node() instanceof DirectoryNode
                         ? "/"
-                        : event.node().key().isOwn() ? " own" : "");
+                        : event.node().path().isOwn() ? " own" : "");
     }
 
     default Children list(V3Client client, String directory) throws Exception {
@@ -388,7 +390,7 @@ interface KeysContract extends ContractPart {
 
         List<String> names() {
             return nodes.stream()
-                    .map(node -> node.key().label() + (node instanceof DirectoryNode ? "/" : ""))
+                    .map(node -> node.path().label() + (node instanceof DirectoryNode ? "/" : ""))
                     .toList();
         }
 

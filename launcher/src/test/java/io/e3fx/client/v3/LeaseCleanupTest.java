@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Writes;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -53,8 +53,8 @@ class LeaseCleanupTest {
                 .start();
         try (V3Client client =
                 new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults())) {
-            assertThatThrownBy(() ->
-                            Writes.applied(client, Write.put(TreePath.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
+            assertThatThrownBy(
+                            () -> Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining(message);
             assertThat(leases.isRevoked).isEqualTo(isRevoked);

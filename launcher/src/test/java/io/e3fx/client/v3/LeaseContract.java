@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.lease.Lease;
@@ -23,25 +24,25 @@ interface LeaseContract extends ContractPart {
             LeaseAccess leases = client.leases();
             assertThat(leases.ids()).isEmpty();
             long empty = leases.grant(Duration.ofSeconds(300));
-            Writes.applied(client, Write.put(TreePath.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
-            Writes.applied(client, Write.put(TreePath.of("/forever"), Bytes.of("1"), Ttl.NONE));
-            Lease timed = leases.ofKey(TreePath.of("/s/a")).orElseThrow();
-            assertThat(timed.keys()).containsExactly(TreePath.of("/s/a"));
+            Writes.applied(client, Write.put(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(client, Write.put(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
+            Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
+            assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
             assertThat(timed.granted()).isEqualTo(Duration.ofSeconds(100));
             assertThat(Duration.between(options().scheduler().instant(), timed.expiration()))
                     .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
             assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
             assertThat(leases.read(empty).orElseThrow().keys()).isEmpty();
-            assertThat(leases.ofKey(TreePath.of("/forever"))).isEmpty();
-            assertThat(leases.ofKey(TreePath.of("/none"))).isEmpty();
+            assertThat(leases.ofKey(Key.of("/forever"))).isEmpty();
+            assertThat(leases.ofKey(Key.of("/none"))).isEmpty();
             assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
 
             try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
                 leases.revoke(timed.id());
                 Event gone = watch.next().orElseThrow();
                 assertThat(gone.isDelete()).isTrue();
-                assertThat(gone.node().key()).isEqualTo(TreePath.of("/s/a"));
+                assertThat(gone.node().path()).isEqualTo(TreePath.of("/s/a"));
             }
             assertThat(leases.read(timed.id())).isEmpty();
             assertThat(leases.renew(timed.id())).isZero();
@@ -67,16 +68,16 @@ interface LeaseContract extends ContractPart {
     @Test
     default void listingLeaseKeysRequiresReadPermission() throws Exception {
         try (V3Client root = connect()) {
-            Writes.applied(root, Write.put(TreePath.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
-            Writes.applied(root, Write.put(TreePath.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
-            long others = root.leases().ofKey(TreePath.of("/zzz")).orElseThrow().id();
+            Writes.applied(root, Write.put(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(root, Write.put(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
+            long others = root.leases().ofKey(Key.of("/zzz")).orElseThrow().id();
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
                 assertThat(user.leases()
-                                .ofKey(TreePath.of("/app/mine/a"))
+                                .ofKey(Key.of("/app/mine/a"))
                                 .orElseThrow()
                                 .keys())
-                        .containsExactly(TreePath.of("/app/mine/a"));
+                        .containsExactly(Key.of("/app/mine/a"));
                 if (!servers().isRealEtcd()) {
                     // This check is skipped on real etcd, because 3.4.23 returns a lease's keys to any user.
                     assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -75,7 +76,7 @@ interface MaintenanceContract extends ContractPart {
     default void maintenanceRequiresRootAndAWritableClient() throws Exception {
         try (V3Client root = connect()) {
             Endpoint member = servers().endpoints().getFirst();
-            var _ = Writes.applied(root, Write.put(TreePath.of("/a"), Bytes.of("1"), Ttl.NONE));
+            var _ = Writes.applied(root, Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             try (V3Client readOnly = connect(options().withWriting(() -> false))) {
                 assertRejected(() -> readOnly.maintenance().compact(2), Reason.READ_ONLY);
                 assertRejected(() -> readOnly.maintenance().defragment(member), Reason.READ_ONLY);
@@ -92,7 +93,7 @@ interface MaintenanceContract extends ContractPart {
         long newest = 0;
         for (int version = 0; version < 10; version++) {
             String value = Integer.toString(version).repeat(500_000);
-            newest = Writes.applied(client, Write.put(TreePath.of("/big"), Bytes.of(value), Ttl.NONE))
+            newest = Writes.applied(client, Write.put(Key.of("/big"), Bytes.of(value), Ttl.NONE))
                     .node()
                     .modRevision();
         }

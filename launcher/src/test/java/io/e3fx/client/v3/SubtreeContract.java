@@ -3,11 +3,13 @@ package io.e3fx.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
@@ -32,7 +34,7 @@ interface SubtreeContract extends ContractPart {
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
-            Writes.applied(root, Write.put(TreePath.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
+            Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Collected all = new Collected();
             root.keys().scan(Scan.below(TreePath.ROOT, true), all);
             assertThat(all.nodes).noneMatch(DirectoryNode.class::isInstance);
@@ -52,7 +54,7 @@ interface SubtreeContract extends ContractPart {
             assertThat(all.nodes)
                     .allMatch(node -> node.value().isPresent())
                     .filteredOn(node -> node.ttl().isPresent())
-                    .extracting(KeyNode::key)
+                    .extracting(KeyNode::path)
                     .containsExactly(TreePath.of("/app/timed"));
             Collected below = new Collected();
             root.keys().scan(Scan.below(TreePath.of("/app/b"), true), below);
@@ -71,12 +73,9 @@ interface SubtreeContract extends ContractPart {
                 user.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/app"))), mine);
                 assertThat(mine.names()).containsExactly("/app/mine/a");
                 assertThat(user.keys()
-                                .readAll(List.of(
-                                        TreePath.of("/app/b"),
-                                        TreePath.of("/app/mine/a"),
-                                        TreePath.of("/app/mine/none"))))
-                        .extracting(KeyNode::key)
-                        .containsExactly(TreePath.of("/app/mine/a"));
+                                .readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
+                        .extracting(KeyEntry::key)
+                        .containsExactly(Key.of("/app/mine/a"));
             }
         }
     }
@@ -89,7 +88,7 @@ interface SubtreeContract extends ContractPart {
             }
             Collected listed = new Collected() {
                 @Override
-                public void entry(KeyEntry entry) {
+                public void entry(KeyRow entry) {
                     if (nodes.isEmpty()) {
                         compact(client);
                     }
@@ -116,7 +115,7 @@ interface SubtreeContract extends ContractPart {
         final List<KeyNode> nodes = new ArrayList<>();
 
         @Override
-        public void entry(KeyEntry entry) {
+        public void entry(KeyRow entry) {
             nodes.add(entry);
         }
 
@@ -131,7 +130,7 @@ interface SubtreeContract extends ContractPart {
             seen.add(top);
             List<KeyNode> tree = new ArrayList<>();
             for (KeyNode node : nodes) {
-                node.key().ancestors().stream()
+                node.path().ancestors().stream()
                         .filter(seen::add)
                         .map(DirectoryNode::new)
                         .forEach(tree::add);
@@ -147,14 +146,14 @@ interface SubtreeContract extends ContractPart {
         private static List<String> names(List<KeyNode> nodes) {
             return nodes.stream()
                     .map(node -> node instanceof DirectoryNode
-                            ? node.key() + "/"
-                            : node.key() + (node.key().isOwn() ? " own" : ""))
+                            ? node.path() + "/"
+                            : node.path() + (node.path().isOwn() ? " own" : ""))
                     .toList();
         }
     }
 
     private static long set(V3Client client, String key, int value) throws Exception {
-        return Writes.applied(client, Write.put(TreePath.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
+        return Writes.applied(client, Write.put(TreePath.of(key).key(), Bytes.of(String.valueOf(value)), Ttl.NONE))
                 .node()
                 .modRevision();
     }

@@ -16,6 +16,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Button;
@@ -77,18 +78,20 @@ public final class LeasesTool implements Tool {
         if (!page.safeguard().mayWrite()) {
             return;
         }
+        List<TreePath> paths =
+                lease.keys().stream().map(page.session().access()::path).toList();
         Form form = page.form(Icon.DELETE, "revoke", lease.name(), lease.keyCount());
         form.destructive().paragraph(page.text(message, lease.keyCount()));
         if (lease.keyCount() > 0) {
             ListView<String> keys = page.controls(ID).named("column.attached", new ListView<>(), "revoked-keys");
-            lease.keys().stream().limit(MAX_LISTED_KEYS).map(TreePath::toString).forEach(keys.getItems()::add);
+            paths.stream().limit(MAX_LISTED_KEYS).map(TreePath::toString).forEach(keys.getItems()::add);
             int more = lease.keyCount() - keys.getItems().size();
             if (more > 0) {
                 keys.getItems().add(page.text("transfer.more", more));
             }
             form.add(keys);
         }
-        Runnable revoke = () -> page.safeguard().beforeChanging(lease.keys(), () -> revoke(model, lease));
+        Runnable revoke = () -> page.safeguard().beforeChanging(paths, () -> revoke(model, lease));
         String title = page.text("revoke.title", lease.name());
         form.confirm(lease.keyCount() > 1 ? () -> page.safeguard().confirmIfProduction(title, revoke) : revoke);
     }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -71,7 +72,7 @@ final class LeasesView extends BorderPane {
         }
         table.column("granted", 130, lease -> Durations.text(lease.granted()))
                 .column("keys", 70, lease -> Texts.number(lease.keyCount()))
-                .column("attached", 220, LeasesView::preview);
+                .column("attached", 220, this::preview);
         setTop(header());
         setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.68));
         setBottom(note);
@@ -158,7 +159,7 @@ final class LeasesView extends BorderPane {
             Optional<Lease> lease = table.selected();
             title.setText(lease.map(one -> ui.text("selected", one.name())).orElse(ui.text("column.id")));
             keep.setSelected(lease.filter(this::isKeptAlive).isPresent());
-            keys.setRows(lease.map(Lease::keys).orElse(List.of()));
+            keys.setRows(lease.map(one -> paths(one).toList()).orElse(List.of()));
             keys.empty().display(Icon.KEY, "", ui.text(lease.isPresent() ? "keys.none" : "select"));
         };
         page.scope().onChange(show, table.selectedProperty(), model.keptAliveProperty());
@@ -197,7 +198,7 @@ final class LeasesView extends BorderPane {
     private boolean matchesFilter(Lease lease) {
         String text = filter.getText().strip();
         return lease.name().contains(text)
-                || lease.keys().stream().anyMatch(key -> key.toString().contains(text));
+                || paths(lease).anyMatch(key -> key.toString().contains(text));
     }
 
     private boolean isKeptAlive(Lease lease) {
@@ -221,11 +222,15 @@ final class LeasesView extends BorderPane {
         cell.setGraphic(bar);
     }
 
-    private static String preview(Lease lease) {
+    private String preview(Lease lease) {
         String more = lease.keyCount() > MAX_PREVIEWED_KEYS ? ", \u2026" : "";
-        return lease.keys().stream()
+        return paths(lease)
                 .limit(MAX_PREVIEWED_KEYS)
                 .map(TreePath::toString)
                 .collect(Collectors.joining(", ", "", more));
+    }
+
+    private Stream<TreePath> paths(Lease lease) {
+        return lease.keys().stream().map(page.session().access()::path);
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.drafts;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
@@ -12,11 +12,11 @@ import java.util.Optional;
  * @param text the edited value
  * @param merge the unfinished merge with a concurrent change, if any
  */
-public record Draft(KeyEntry base, Bytes text, Optional<UnfinishedMerge> merge) {
+public record Draft(KeyRow base, Bytes text, Optional<UnfinishedMerge> merge) {
 
     private static final int BYTES_PER_CHARACTER = 2;
 
-    public Draft(KeyEntry base, Bytes text) {
+    public Draft(KeyRow base, Bytes text) {
         this(base, text, Optional.empty());
     }
 
@@ -25,7 +25,7 @@ public record Draft(KeyEntry base, Bytes text, Optional<UnfinishedMerge> merge) 
     }
 
     public TreePath key() {
-        return base.key();
+        return base.path();
     }
 
     /** The approximate size in memory. */

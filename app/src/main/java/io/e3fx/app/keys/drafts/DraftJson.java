@@ -4,6 +4,7 @@ import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
@@ -55,7 +56,7 @@ final class DraftJson {
                 new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
     }
 
-    private static JsonObject json(KeyEntry node, Names names) {
+    private static JsonObject json(KeyRow node, Names names) {
         return json(names.value(), node.value().orElse(Bytes.EMPTY))
                 .with(names.modRevision(), node.modRevision())
                 .with(names.createRevision(), node.createRevision())
@@ -63,16 +64,18 @@ final class DraftJson {
                 .with(names.lease(), node.lease() == 0 ? JsonObject.NULL : node.lease());
     }
 
-    private static KeyEntry node(JsonObject json, Names names) {
-        return new KeyEntry(
+    private static KeyRow node(JsonObject json, Names names) {
+        return new KeyRow(
                 key(json),
-                Optional.of(bytes(json, names.value())),
-                json.get(names.expiration(), String.class).map(Instant::parse),
-                Optional.empty(),
-                json.require(names.modRevision(), Long.class),
-                json.require(names.createRevision(), Long.class),
-                json.get(names.lease(), Long.class).orElse(0L),
-                0);
+                new KeyEntry(
+                        key(json).key(),
+                        Optional.of(bytes(json, names.value())),
+                        json.get(names.expiration(), String.class).map(Instant::parse),
+                        Optional.empty(),
+                        json.require(names.modRevision(), Long.class),
+                        json.require(names.createRevision(), Long.class),
+                        json.get(names.lease(), Long.class).orElse(0L),
+                        0));
     }
 
     private static JsonObject json(String name, Bytes value) {

@@ -8,10 +8,10 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -104,12 +104,12 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
         // A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =
-                node.filter(now -> !now.key().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyEntry));
+                node.filter(now -> !now.path().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyRow));
         expiring.ifPresent(ttl::show);
         include(ttl, expiring.isPresent() && !isPast);
         history.ifPresent(pane -> {
-            if (expiring.orElse(null) instanceof KeyEntry entry) {
-                pane.show(entry);
+            if (expiring.orElse(null) instanceof KeyRow entry) {
+                pane.show(entry.entry());
             }
             include(pane, expiring.isPresent());
         });
@@ -130,7 +130,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     }
 
     private void addProperties(KeyNode node) {
-        String name = node.key().toString();
+        String name = node.path().toString();
         Label key = Nodes.paragraph(
                 name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name, "command-text");
         key.setId("exact-key");
@@ -145,15 +145,15 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             property("details.modifiedIndex", "modified-index", Texts.number(node.modRevision()));
             property("details.createdIndex", "created-index", Texts.number(node.createRevision()));
         }
-        if (node instanceof KeyEntry entry && entry.version() > 0) {
-            property("details.version", "version", Texts.number(entry.version()));
+        if (node instanceof KeyRow entry && entry.entry().version() > 0) {
+            property("details.version", "version", Texts.number(entry.entry().version()));
         }
         node.value()
                 .ifPresent(value ->
                         property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
-        if (access.has(Trait.LEASES) && node instanceof KeyEntry && !node.expires()) {
+        if (access.has(Trait.LEASES) && node instanceof KeyRow && !node.expires()) {
             property("details.lease", "no-lease", texts.get("details.lease.none"));
-        } else if (isPast && node instanceof KeyEntry leased) {
+        } else if (isPast && node instanceof KeyRow leased) {
             property("details.lease", "past-lease", Lease.name(leased.lease()));
         }
     }

@@ -4,9 +4,9 @@ import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
@@ -63,7 +63,7 @@ public sealed interface EditState {
      * @param theirs any concurrent change on the server
      * @param note the outcome of the last attempt to save
      */
-    record Editing(KeyEntry base, Bytes draft, Theirs theirs, Note note) implements EditState {
+    record Editing(KeyRow base, Bytes draft, Theirs theirs, Note note) implements EditState {
 
         public boolean canSave() {
             return isChanged() && !(theirs instanceof Theirs.Removed);
@@ -81,13 +81,13 @@ public sealed interface EditState {
     }
 
     /** A save is in flight. */
-    record Saving(KeyEntry base, Bytes draft, Theirs theirs) implements EditState {}
+    record Saving(KeyRow base, Bytes draft, Theirs theirs) implements EditState {}
 
     /** A save was rejected because the key has changed. The current value is being read for comparison. */
-    record Comparing(KeyEntry base, Bytes draft) implements EditState {}
+    record Comparing(KeyRow base, Bytes draft) implements EditState {}
 
     /** A save got no response. The key is being read to find out whether the save was applied. */
-    record Resolving(KeyEntry base, Bytes draft, String details) implements EditState {}
+    record Resolving(KeyRow base, Bytes draft, String details) implements EditState {}
 
     /** The state of the key on the server, relative to the draft's base. */
     sealed interface Theirs {
@@ -223,11 +223,11 @@ public sealed interface EditState {
             case Loading loading -> Optional.of(loading.key());
             case Gone gone -> Optional.of(gone.key());
             case Unreadable unreadable -> Optional.of(unreadable.key());
-            case Viewing viewing -> Optional.of(viewing.node().key());
-            case Editing editing -> Optional.of(editing.base().key());
-            case Saving saving -> Optional.of(saving.base().key());
-            case Comparing comparing -> Optional.of(comparing.base().key());
-            case Resolving resolving -> Optional.of(resolving.base().key());
+            case Viewing viewing -> Optional.of(viewing.node().path());
+            case Editing editing -> Optional.of(editing.base().path());
+            case Saving saving -> Optional.of(saving.base().path());
+            case Comparing comparing -> Optional.of(comparing.base().path());
+            case Resolving resolving -> Optional.of(resolving.base().path());
         };
     }
 
@@ -257,7 +257,7 @@ public sealed interface EditState {
     }
 
     /** The base of the draft, if there is a draft. */
-    default Optional<KeyEntry> edited() {
+    default Optional<KeyRow> edited() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.base());
             case Saving saving -> Optional.of(saving.base());

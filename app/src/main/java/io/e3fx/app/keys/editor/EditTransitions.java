@@ -16,9 +16,9 @@ import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Viewing;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ final class EditTransitions {
                 selected.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
             case Input.Read read -> read(state, read.node());
             case Input.Reread(KeyNode node) ->
-                state instanceof Editing editing && isAbout(state, node.key())
+                state instanceof Editing editing && isAbout(state, node.path())
                         ? withTheirs(editing.base(), editing.draft(), node, editing.note())
                         : read(state, node);
             case Input.NotFound notFound -> isAbout(state, notFound.key()) ? notFound(state, notFound.key()) : state;
@@ -63,7 +63,7 @@ final class EditTransitions {
     }
 
     private static EditState read(EditState state, KeyNode node) {
-        if (!isAbout(state, node.key())) {
+        if (!isAbout(state, node.path())) {
             return state;
         }
         return switch (state) {
@@ -86,17 +86,17 @@ final class EditTransitions {
     }
 
     private static boolean isValue(KeyNode node, Bytes draft) {
-        return node instanceof KeyEntry && node.value().orElse(Bytes.EMPTY).equals(draft);
+        return node instanceof KeyRow && node.value().orElse(Bytes.EMPTY).equals(draft);
     }
 
     /**
      * Converts a node to a draft's base. If a directory has replaced the key, the base has its revision and no value.
      */
-    private static KeyEntry asBase(KeyNode node) {
-        return node instanceof KeyEntry entry
+    private static KeyRow asBase(KeyNode node) {
+        return node instanceof KeyRow entry
                 ? entry
-                : new KeyEntry(
-                        node.key(),
+                : new KeyRow(
+                        node.path(),
                         node.value(),
                         node.expiration(),
                         node.ttl(),
@@ -105,7 +105,7 @@ final class EditTransitions {
     }
 
     private static Theirs sameAs(KeyNode node) {
-        return node instanceof KeyEntry ? SAME : new Theirs.Same(Optional.of(node));
+        return node instanceof KeyRow ? SAME : new Theirs.Same(Optional.of(node));
     }
 
     /** Infers from the key's current value whether the save was applied. */
@@ -118,7 +118,7 @@ final class EditTransitions {
     }
 
     /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
-    private static Editing withTheirs(KeyEntry base, Bytes draft, KeyNode now, Note note) {
+    private static Editing withTheirs(KeyRow base, Bytes draft, KeyNode now, Note note) {
         return base.value().equals(now.value())
                 ? new Editing(asBase(now), draft, sameAs(now), afterRenewal(note))
                 : new Editing(base, draft, new Theirs.Changed(now), note);
@@ -159,14 +159,14 @@ final class EditTransitions {
 
     private static EditState hold(EditState state, ViewNote reason) {
         return switch (state) {
-            case Viewing(KeyEntry entry, var _) -> new Viewing(entry, reason);
+            case Viewing(KeyRow entry, var _) -> new Viewing(entry, reason);
             case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), reason);
             default -> state;
         };
     }
 
     private static EditState begin(EditState state) {
-        return state instanceof Viewing(KeyEntry entry, var _)
+        return state instanceof Viewing(KeyRow entry, var _)
                 ? new Editing(entry, entry.value().orElse(Bytes.EMPTY), SAME, NONE)
                 : state;
     }
@@ -221,11 +221,14 @@ final class EditTransitions {
 
     private static EditState written(Saving saving, Input.Written written) {
         return switch (written.outcome()) {
-            case WriteOutcome.Applied(var event) -> saved(saving, event.node());
+            case WriteOutcome.Applied(var event) ->
+                saved(saving, KeyNode.of(saving.base().path(), event.node()));
             case WriteOutcome.Conflict(var _, var current) ->
                 written.conflictText()
                         .map(text -> notSaved(saving, new Note.GuardFailed(text)))
-                        .orElseGet(() -> conflict(saving, current));
+                        .orElseGet(() -> conflict(
+                                saving,
+                                current.map(now -> KeyNode.of(saving.base().path(), now))));
             case WriteOutcome.Rejected(var failure) -> notSaved(saving, new Note.Failed(failure));
             case WriteOutcome.Unknown(var failure) -> new Resolving(saving.base(), saving.draft(), failure.details());
         };
@@ -245,7 +248,7 @@ final class EditTransitions {
         if (isIncomplete || mayBeStale || saving.theirs() instanceof Theirs.Removed) {
             return comparing;
         }
-        TreePath key = saving.base().key();
+        TreePath key = saving.base().path();
         return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notFound(comparing, key));
     }
 
@@ -261,7 +264,7 @@ final class EditTransitions {
     }
 
     private static EditState serverChanged(EditState state, KeyNode node) {
-        if (!isAbout(state, node.key())) {
+        if (!isAbout(state, node.path())) {
             return state;
         }
         return switch (state) {
@@ -277,7 +280,7 @@ final class EditTransitions {
         };
     }
 
-    private static boolean isNewer(KeyNode node, KeyEntry base, Theirs theirs) {
+    private static boolean isNewer(KeyNode node, KeyRow base, Theirs theirs) {
         long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
         return node.modRevision() > known;
     }
@@ -308,7 +311,7 @@ final class EditTransitions {
         return switch (editing.theirs()) {
             case Theirs.Same same -> new Viewing(same.directory().orElse(editing.base()));
             case Theirs.Changed changed -> new Viewing(changed.node());
-            case Theirs.Removed removed -> new Gone(editing.base().key(), removed.how());
+            case Theirs.Removed removed -> new Gone(editing.base().path(), removed.how());
         };
     }
 

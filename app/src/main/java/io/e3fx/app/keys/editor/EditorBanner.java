@@ -160,7 +160,7 @@ final class EditorBanner {
     }
 
     private void showRemoved(KeyNode base, Theirs.Removed removed) {
-        Optional<String> changeSource = own.changeSource(base.key(), removed.modRevision());
+        Optional<String> changeSource = own.changeSource(base.path(), removed.modRevision());
         String causeText = switch (removed.how()) {
             case UNKNOWN -> "banner.gone";
             case DELETED -> "banner.removed";
@@ -179,7 +179,7 @@ final class EditorBanner {
     private void showChanged(EditState.Editing editing, KeyNode now) {
         boolean isConflict = editing.note() instanceof Note.Conflict;
         String what = isConflict ? "banner.conflict" : "banner.changed";
-        Optional<String> changeSource = own.changeSource(now.key(), now.modRevision());
+        Optional<String> changeSource = own.changeSource(now.path(), now.modRevision());
         banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
                 texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),

@@ -7,8 +7,8 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,7 +79,7 @@ final class EditorPages implements AutoCloseable {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)
                 && canMerge(editing.base(), editing.draft(), theirs)) {
-            TreePath key = editing.base().key();
+            TreePath key = editing.base().path();
             set(merging(value(editing.base()), editing.draft().text(), theirs, Optional.empty()));
             trackProgress(key);
         }
@@ -98,7 +98,7 @@ final class EditorPages implements AutoCloseable {
 
     /** Stores the merge's progress with the draft until the merge is applied or cancelled. */
     private void trackProgress(TreePath key) {
-        if (pages.get(key) instanceof Page.Merging merging && merging.theirs() instanceof KeyEntry theirs) {
+        if (pages.get(key) instanceof Page.Merging merging && merging.theirs() instanceof KeyRow theirs) {
             merging.merge().stateProperty().subscribe(state -> {
                 if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
                     model.storeMerge(key, merging.merge().progress().map(now -> new UnfinishedMerge(theirs, now)));

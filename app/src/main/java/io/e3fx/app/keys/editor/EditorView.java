@@ -190,7 +190,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     private void show(EditState state, KeyNode base, Page page) {
         Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
-        value.show(base.key(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
+        value.show(base.path(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
         setCenter(
@@ -214,7 +214,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
-                            own.changeSource(theirs.key(), theirs.modRevision()).isPresent()
+                            own.changeSource(theirs.path(), theirs.modRevision())
+                                            .isPresent()
                                     ? "compare.own"
                                     : "compare.theirs",
                             Texts.number(theirs.modRevision())),

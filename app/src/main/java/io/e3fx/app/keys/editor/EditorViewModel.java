@@ -12,12 +12,12 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -155,7 +155,7 @@ public final class EditorViewModel {
     private void note(Map<TreePath, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
-                        state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
+                        state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.path())))))
                 .ifPresent(draft -> noted.put(draft.key(), draft));
     }
 
@@ -313,12 +313,12 @@ public final class EditorViewModel {
         if (!(state.get() instanceof EditState.Saving saving)) {
             return;
         }
-        KeyEntry base = saving.base();
-        TreePath key = base.key();
+        KeyRow base = saving.base();
+        TreePath key = base.path();
         Bytes draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
             background.run(
-                    () -> written(Guard.ABSENT, access.restore(key, draft, base.lease())),
+                    () -> written(Guard.ABSENT, access.restore(key.key(), draft, base.lease())),
                     written -> saved(key, written));
         } else {
             Ttl ttl = remaining(base);
@@ -326,7 +326,8 @@ public final class EditorViewModel {
             var _ = background.request(
                     () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
                             .map(Input.Written::new)
-                            .orElseGet(() -> written(Guard.PRESENT, access.save(key, draft, ttl, base.modRevision()))),
+                            .orElseGet(() ->
+                                    written(Guard.PRESENT, access.save(key.key(), draft, ttl, base.modRevision()))),
                     written -> saved(key, written),
                     failure -> saved(key, new Input.Written(new WriteOutcome.Rejected(failure))));
         }
@@ -337,12 +338,14 @@ public final class EditorViewModel {
     }
 
     /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
-    private Optional<WriteOutcome> mismatch(KeyEntry base) throws EtcdException, InterruptedException {
-        Optional<KeyNode> current = access.get(base.key());
+    private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
+        Optional<KeyNode> current = access.get(base.path());
         boolean isSame = current.filter(now ->
                         now.modRevision() == base.modRevision() && now.value().equals(base.value()))
                 .isPresent();
-        return isSame ? Optional.empty() : Optional.of(new WriteOutcome.Conflict(base.key(), current));
+        return isSame
+                ? Optional.empty()
+                : Optional.of(new WriteOutcome.Conflict(base.path().key(), current.map(KeyNode::stored)));
     }
 
     /** Applies watch updates. */
@@ -378,9 +381,9 @@ public final class EditorViewModel {
      * disappears; such an event has no previous node.
      */
     private boolean concerns(Event event, TreePath key) {
-        TreePath changed = event.node().key();
+        TreePath changed = event.node().path();
         boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
-        if (event.node() instanceof KeyEntry) {
+        if (event.node() instanceof KeyRow) {
             return key.equals(changed) || isDraftOfName;
         }
         if (isDraftOfName && event.prevNode().isEmpty()) {
@@ -414,7 +417,7 @@ public final class EditorViewModel {
     }
 
     private Input found(KeyNode node) {
-        return restoredKeys.contains(node.key()) ? new Input.Reread(node) : new Input.Read(node);
+        return restoredKeys.contains(node.path()) ? new Input.Reread(node) : new Input.Read(node);
     }
 
     private void saved(TreePath key, Input.Written written) {
@@ -429,7 +432,7 @@ public final class EditorViewModel {
     }
 
     /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
-    private Ttl remaining(KeyEntry base) {
+    private Ttl remaining(KeyRow base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
                 .flatMap(left ->
@@ -451,9 +454,9 @@ public final class EditorViewModel {
 
     private void handleShown(Input input) {
         state.set(state.get().next(input));
-        if (state.get() instanceof EditState.Viewing(KeyEntry node, var _)) {
+        if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
             // The draft is finished, and its key may have become a directory in the meantime.
-            knownDirectory.apply(node.key()).map(EditState.Viewing::new).ifPresent(state::set);
+            knownDirectory.apply(node.path()).map(EditState.Viewing::new).ifPresent(state::set);
         }
     }
 }

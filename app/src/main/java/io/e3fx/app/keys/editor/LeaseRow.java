@@ -62,7 +62,7 @@ final class LeaseRow extends PropertyLine {
 
     /** Shows the lease of this key, or hides the row if there is no key. */
     void show(Optional<KeyNode> newKey) {
-        boolean isSameKey = newKey.map(KeyNode::key).equals(key.map(KeyNode::key));
+        boolean isSameKey = newKey.map(KeyNode::path).equals(key.map(KeyNode::path));
         boolean isSameLease = newKey.map(KeyNode::lease).equals(key.map(KeyNode::lease));
         key = newKey;
         if (!isSameKey || !isSameLease) {
@@ -76,7 +76,7 @@ final class LeaseRow extends PropertyLine {
     /** Polls the lease if a poll is due. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
-            TreePath requested = key.get().key();
+            TreePath requested = key.get().path();
             earliest = clock.instant().plus(MIN_INTERVAL);
             next = Instant.MAX;
             reading.run(() -> leases.ofKey(requested), response -> {

@@ -157,7 +157,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     void show(KeyNode node) {
         boolean isOther =
-                shown.filter(before -> before.key().equals(node.key())).isEmpty();
+                shown.filter(before -> before.path().equals(node.path())).isEmpty();
         boolean isNewTime = !model.keepsTtl(node)
                 && (isOther
                         || node.expiration().isEmpty()

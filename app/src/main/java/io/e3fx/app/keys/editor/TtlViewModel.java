@@ -74,7 +74,7 @@ public final class TtlViewModel {
 
     void show(KeyNode node) {
         boolean isOther =
-                shown.filter(before -> before.key().equals(node.key())).isEmpty();
+                shown.filter(before -> before.path().equals(node.path())).isEmpty();
         if (!shown.equals(Optional.of(node)) && !keepsTtl(node)) {
             expiration = node.expiration();
         }
@@ -88,7 +88,7 @@ public final class TtlViewModel {
     boolean keepsTtl(KeyNode node) {
         return node.lease() != 0
                 && node.expiration().isEmpty()
-                && shown.filter(before -> before.key().equals(node.key()) && before.lease() == node.lease())
+                && shown.filter(before -> before.path().equals(node.path()) && before.lease() == node.lease())
                         .isPresent();
     }
 
@@ -103,7 +103,7 @@ public final class TtlViewModel {
 
     /** Attaches the key to an existing lease. */
     public void attachTo(long lease) {
-        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.attachTo(lease, node)));
+        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(node, TtlRequests.attachTo(lease, node)));
     }
 
     /** Adds to the remaining TTL; does nothing to a permanent key. */
@@ -116,24 +116,24 @@ public final class TtlViewModel {
             if (TtlRequests.sendsLostBytes(node)) {
                 outcome.set(new Outcome.LostBytes());
             } else {
-                send(TtlRequests.remove(node));
+                send(node, TtlRequests.remove(node));
             }
         });
     }
 
     private void change(KeyNode node, Duration time, Notice notice) {
         if (notice == Notice.QUIET) {
-            send(TtlRequests.refresh(node, time));
+            send(node, TtlRequests.refresh(node, time));
         } else if (TtlRequests.sendsLostBytes(node)) {
             outcome.set(new Outcome.LostBytes());
         } else {
-            send(TtlRequests.set(node, time));
+            send(node, TtlRequests.set(node, time));
         }
     }
 
-    private void send(Write write) {
-        if (shown.filter(node -> node.lease() != 0).isPresent()) {
-            confirmDetach.accept(write.key(), () -> sendConfirmed(write));
+    private void send(KeyNode node, Write write) {
+        if (node.lease() != 0) {
+            confirmDetach.accept(node.path(), () -> sendConfirmed(write));
         } else {
             sendConfirmed(write);
         }

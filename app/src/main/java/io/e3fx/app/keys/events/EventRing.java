@@ -24,7 +24,7 @@ final class EventRing {
 
     private record Id(long modRevision, Bytes key) {
         static Id of(Event event) {
-            return new Id(event.revision(), event.node().key().bytes());
+            return new Id(event.revision(), event.node().path().bytes());
         }
     }
 
@@ -84,7 +84,7 @@ final class EventRing {
      * events for its contents.
      */
     static boolean isInScope(Watch watch, Event event) {
-        TreePath key = event.node().key();
+        TreePath key = event.node().path();
         boolean isInPlace = watch.scope() == Watch.Scope.KEY
                 ? key.bytes().equals(watch.key().bytes())
                 : key.isAtOrBelow(watch.key());

@@ -126,7 +126,7 @@ public final class EventsTool implements Tool {
     }
 
     private String message(ObservedEvent newest, int count) {
-        TreePath key = newest.event().node().key();
+        TreePath key = newest.event().node().path();
         String value = TreeEntry.of(newest.event().node()).valuePreview();
         String one = newest.kind() == ObservedEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
@@ -157,7 +157,7 @@ public final class EventsTool implements Tool {
     }
 
     private void mark(TreePath path) {
-        if (HiddenKeys.isUnwatched(cluster.access(), path)) {
+        if (HiddenKeys.isUnwatched(cluster.access(), path.key())) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
             page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));
@@ -171,9 +171,9 @@ public final class EventsTool implements Tool {
      * different user, for example).
      */
     private boolean isFromThisApp(Event event) {
-        return cluster.isOwn(event.node().key(), event.revision())
+        return cluster.isOwn(event.node().path(), event.revision())
                 || page.host().clusters().stream()
                         .filter(other -> other.session().hasSameKeys(cluster.session()))
-                        .anyMatch(other -> other.isOwn(event.node().key(), event.revision()));
+                        .anyMatch(other -> other.isOwn(event.node().path(), event.revision()));
     }
 }

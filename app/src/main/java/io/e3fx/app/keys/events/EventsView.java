@@ -53,10 +53,10 @@ final class EventsView extends BorderPane {
                 .column("time", 90, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
                 .column("index", 100, seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
-                .column("key", 250, seen -> node(seen).key().toString())
+                .column("key", 250, seen -> node(seen).path().toString())
                 .column("own", 110, this::origin)
                 .column("value", 220, seen -> TreeEntry.of(node(seen)).valuePreview())
-                .onOpen(seen -> page.cluster().keys().reveal(node(seen).key()));
+                .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
         Label hint = Nodes.shownWhen(
                 Nodes.paragraph(ui.text("hint"), "remark", "footer-text"),
@@ -90,7 +90,7 @@ final class EventsView extends BorderPane {
     }
 
     private String origin(ObservedEvent seen) {
-        return page.cluster().isOwn(node(seen).key(), seen.event().revision()) ? ui.text("own") : "";
+        return page.cluster().isOwn(node(seen).path(), seen.event().revision()) ? ui.text("own") : "";
     }
 
     private void show(EventsViewModel.State state) {

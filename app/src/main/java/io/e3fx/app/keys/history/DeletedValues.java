@@ -3,8 +3,8 @@ package io.e3fx.app.keys.history;
 import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class DeletedValues {
         List<KeyEntry> nodes = new ArrayList<>();
         while (nodes.size() < keys.size()) {
             List<DeletedKey> rest = keys.subList(nodes.size(), keys.size());
-            List<TreePath> batch = nextBatch(rest);
+            List<Key> batch = nextBatch(rest);
             List<KeyEntry> found =
                     revisions.keysAt(rest.getFirst().lastRevision()).readAll(batch);
             if (found.size() != batch.size()) {
@@ -47,8 +47,8 @@ final class DeletedValues {
         return Optional.of(nodes);
     }
 
-    private static List<TreePath> nextBatch(List<DeletedKey> keys) {
-        List<TreePath> batch = new ArrayList<>();
+    private static List<Key> nextBatch(List<DeletedKey> keys) {
+        List<Key> batch = new ArrayList<>();
         long bytes = 0;
         for (DeletedKey next : keys) {
             bytes += next.key().bytes().size() + next.valueBytes();
@@ -56,7 +56,7 @@ final class DeletedValues {
             if (isFull || next.deletedRevision() != keys.getFirst().deletedRevision()) {
                 break;
             }
-            batch.add(next.key());
+            batch.add(next.key().key());
         }
         return batch;
     }

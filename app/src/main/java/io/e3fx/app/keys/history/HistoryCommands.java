@@ -117,8 +117,12 @@ public final class HistoryCommands {
     }
 
     private void restore(List<KeyEntry> keys) {
-        TreePath first = keys.getFirst().key();
-        TreePath path = keys.stream().map(KeyEntry::key).reduce(first, DeletedDialog::commonPath);
+        List<TreePath> paths = keys.stream()
+                .map(KeyEntry::key)
+                .map(page.session().access()::path)
+                .toList();
+        TreePath first = paths.getFirst();
+        TreePath path = paths.stream().reduce(first, DeletedDialog::commonPath);
 
         cluster.readLive();
         operations.run(

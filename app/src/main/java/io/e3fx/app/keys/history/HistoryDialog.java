@@ -145,8 +145,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 .background()
                 .run(
                         () -> isGone
-                                ? access.restore(key, old, lease)
-                                : access.save(key, old, new Ttl.Unchanged(Optional.empty()), newest),
+                                ? access.restore(key.key(), old, lease)
+                                : access.save(key.key(), old, new Ttl.Unchanged(Optional.empty()), newest),
                         this::handleResult);
     }
 

@@ -12,8 +12,8 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
@@ -263,7 +263,7 @@ final class TimeTravelViewModel {
      * directory of the same name was removed.
      */
     private static boolean isWrite(Event event) {
-        return event.node() instanceof KeyEntry
+        return event.node() instanceof KeyRow
                 && event.revision() == event.node().modRevision();
     }
 

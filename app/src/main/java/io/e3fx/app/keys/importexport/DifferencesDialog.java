@@ -61,7 +61,8 @@ final class DifferencesDialog extends RequestDialog {
         isReadOnly = page.cluster().session().isSnapshot();
         model = new DifferencesViewModel(context.background());
         ComparisonView comparison = Nodes.grow(new ComparisonView(context.background(), texts));
-        DifferencesView view = Nodes.grow(new DifferencesView(model, texts, comparison));
+        DifferencesView view =
+                Nodes.grow(new DifferencesView(model, page.session().access().separator(), texts, comparison));
         directory.setId("differences-directory");
         directory.setText(page.cluster().selectedDirectory().toString());
         both = page.controls("differences").checkBox("both", scope == Scope.BOTH);

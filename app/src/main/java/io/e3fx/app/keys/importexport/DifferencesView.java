@@ -34,6 +34,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private static final double ROW_HEIGHT = 28;
 
     private final DifferencesViewModel model;
+    private final char separator;
     private final Texts texts;
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox all;
@@ -48,8 +49,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
      *
      * @param comparison shows the line diff; closed with this view
      */
-    public DifferencesView(DifferencesViewModel model, Texts texts, ComparisonView comparison) {
+    public DifferencesView(DifferencesViewModel model, char separator, Texts texts, ComparisonView comparison) {
         this.model = model;
+        this.separator = separator;
         this.texts = texts;
         this.comparison = comparison;
         getStyleClass().add("plan");
@@ -60,7 +62,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         all.setOnAction(_ -> model.selectAll(all.isSelected()));
         table = ui.<Row>table("table", "accessible")
                 .column("kind", 110, row -> ui.text(row.difference().kind().name()), this::drawKind)
-                .column("key", 460, row -> row.difference().key().toString())
+                .column("key", 460, row -> row.difference().key().toString(separator))
                 .column("here", 145, row -> here(row.difference()))
                 .column("wanted", 145, row -> preview(row.difference().wanted()));
         Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
@@ -89,7 +91,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private String here(KeyDifference difference) {
         return difference
                 .blocker()
-                .map(blocked -> ChangeTexts.blocked(blocked, texts))
+                .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))
                 .orElseGet(() -> preview(difference.here()));
     }
 
@@ -156,7 +158,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 table.selected().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
-                texts.get("differences.compare", row.key().toString()), value(row.here()), value(row.wanted())));
+                texts.get("differences.compare", row.key().toString(separator)),
+                value(row.here()),
+                value(row.wanted())));
     }
 
     private static Bytes value(Optional<KeyEntry> node) {

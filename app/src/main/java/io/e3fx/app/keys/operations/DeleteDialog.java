@@ -6,13 +6,13 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.DeleteCount;
@@ -64,7 +64,7 @@ final class DeleteDialog extends RequestDialog {
         markDestructive();
 
         message.setId("delete-sentence");
-        append(paths(nodes.stream().map(KeyNode::key).toList(), context.texts()), message);
+        append(paths(nodes.stream().map(KeyNode::path).toList(), context.texts()), message);
         onClosed(counting::cancel);
         if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
             count();
@@ -102,7 +102,7 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private boolean isOneKey() {
-        return nodes.size() == 1 && nodes.getFirst() instanceof KeyEntry;
+        return nodes.size() == 1 && nodes.getFirst() instanceof KeyRow;
     }
 
     private void count() {
@@ -171,7 +171,8 @@ final class DeleteDialog extends RequestDialog {
                 showError(
                         conflict.current().isPresent()
                                 ? context.texts().get("delete.conflict")
-                                : context.texts().get("problem.100", conflict.key()));
+                                : context.texts()
+                                        .get("problem.100", nodes.getFirst().path()));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(context.texts().get("problem.unknown"));

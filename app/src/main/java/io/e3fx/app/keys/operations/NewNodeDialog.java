@@ -139,9 +139,9 @@ public final class NewNodeDialog extends RequestDialog {
 
     private Write write(TreePath key, Bytes newValue, Ttl time) {
         return switch (kind) {
-            case KEY -> Write.create(key, newValue, time);
+            case KEY -> Write.create(key.key(), newValue, time);
             case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);
-            case IN_ORDER -> new Write.Append(key, newValue, time);
+            case IN_ORDER -> new Write.Append(key.key(), newValue, time);
         };
     }
 
@@ -149,9 +149,10 @@ public final class NewNodeDialog extends RequestDialog {
         switch (result) {
             case WriteOutcome.Applied(var event) -> {
                 close();
-                onCreated.accept(event.node().key());
+                onCreated.accept(connection.path(event.node().key()));
             }
-            case WriteOutcome.Conflict conflict -> showError(context.texts().get("problem.105", conflict.key()));
+            case WriteOutcome.Conflict conflict ->
+                showError(context.texts().get("problem.105", connection.path(conflict.key())));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));

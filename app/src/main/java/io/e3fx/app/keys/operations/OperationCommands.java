@@ -18,9 +18,9 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -81,7 +81,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 Path.of(System.getProperty("java.io.tmpdir")),
                 failure -> page.host()
                         .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
-        texts = new ChangeTexts(context.texts(), context.failureMessages());
+        texts = new ChangeTexts(
+                context.texts(),
+                context.failureMessages(),
+                page.session().access().separator());
     }
 
     public void register(CommandTable table) {
@@ -118,9 +121,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .stateProperty()
                 .get()
                 .shown()
-                .filter(node -> paths.equals(List.of(node.key()))
-                        || (node instanceof KeyEntry
-                                && paths.equals(List.of(node.key().own()))));
+                .filter(node -> paths.equals(List.of(node.path()))
+                        || (node instanceof KeyRow
+                                && paths.equals(List.of(node.path().own()))));
         if (shown.isPresent()) {
             delete(List.of(shown.get()));
         } else {
@@ -147,12 +150,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         JournaledKeys keys = access.asOneEntry(
-                new TaskLabel(Activity.WRITE, nodes.getFirst().key().toString()));
+                new TaskLabel(Activity.WRITE, nodes.getFirst().path().toString()));
         new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
                     @Override
                     public void deleted(KeyNode key) {
-                        done(context.texts().get("delete.done", key.key().toString()), keys.number());
-                        cluster.keys().reveal(key.key().parent());
+                        done(context.texts().get("delete.done", key.path().toString()), keys.number());
+                        cluster.keys().reveal(key.path().parent());
                     }
 
                     @Override
@@ -167,7 +170,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
                     @Override
                     public void deleteAll(Plan plan) {
-                        TreePath first = nodes.getFirst().key();
+                        TreePath first = nodes.getFirst().path();
                         run(
                                 new TaskLabel(
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
@@ -369,7 +372,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .stateProperty()
                 .get()
                 .shown()
-                .filter(node -> node.key().equals(path));
+                .filter(node -> node.path().equals(path));
         new WriteDialog(page, path, shown, access, node -> delete(List.of(node))).show();
     }
 

@@ -78,10 +78,10 @@ public final class OutgoingFiles {
     private void add(List<KeyNode> tree) {
         Map<TreePath, Path> parents = new HashMap<>();
         for (KeyNode node : tree) {
-            Path parent = parents.getOrDefault(node.key().parent(), folder);
-            Path place = free(parent, UserFiles.fileName(node.key().name().text()));
+            Path parent = parents.getOrDefault(node.path().parent(), folder);
+            Path place = free(parent, UserFiles.fileName(node.path().name().text()));
             if (node instanceof DirectoryNode) {
-                parents.put(node.key(), place);
+                parents.put(node.path(), place);
                 directories.add(place);
             } else {
                 files.put(place, node.value().orElse(Bytes.EMPTY));

@@ -34,10 +34,10 @@ final class PlanPane extends VBox {
         this.plan = plan;
         this.texts = texts;
         getStyleClass().add("plan");
-        List<PlanItem<?>> rows = PlanRows.of(plan);
+        List<PlanRows.Row> rows = PlanRows.of(plan);
         int directoryCount = rows.size() - plan.keyCount();
         getChildren().add(message(texts.get("plan.summary", plan.keyCount(), directoryCount, plan.valueBytes())));
-        ListView<PlanItem<?>> items = new Controls(texts, "plan").list("items", this::draw);
+        ListView<PlanRows.Row> items = new Controls(texts, "plan").list("items", this::draw);
         items.setItems(FXCollections.observableList(rows));
         items.setFixedCellSize(ROW_HEIGHT);
         items.setPrefHeight(Math.clamp(rows.size() * ROW_HEIGHT + 6, 62, 190));
@@ -96,13 +96,17 @@ final class PlanPane extends VBox {
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
 
-    private void draw(Labeled cell, PlanItem<?> item) {
+    private void draw(Labeled cell, PlanRows.Row row) {
+        PlanItem<?> item = row.item();
         String note = switch (item.place()) {
             case FREE -> "";
             case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
-            case BLOCKED -> "   " + ChangeTexts.blocked(item.blocker().orElseThrow(), texts);
+            case BLOCKED ->
+                "   "
+                        + ChangeTexts.blocked(
+                                item.blocker().orElseThrow(), row.target().separator(), texts);
         };
-        cell.setText(item.target() + note);
+        cell.setText(row.target() + note);
         cell.setGraphic(new IconView(
                 switch (item.place()) {
                     case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;

@@ -1,13 +1,17 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.plan.Plan;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +19,38 @@ import java.util.OptionalLong;
 
 /** Converts between plans and the rows of a tree, where a directory stands for a prefix. Stateless. */
 public final class PlanRows {
+    public record Row(TreePath target, PlanItem<?> item) {}
+
     private PlanRows() {}
 
     /** Returns the rows of a transfer's preview. Each directory comes before its contents. */
-    public static List<PlanItem<?>> of(Plan plan) {
-        Map<TreePath, PlanItem<?>> planned = new HashMap<>();
-        plan.targets().items().forEach(item -> planned.put(item.source().key(), item));
-        return plan.sources().stream()
-                .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()
-                        .filter(node -> node instanceof DirectoryNode || planned.containsKey(node.key()))
-                        .<PlanItem<?>>map(node -> planned.getOrDefault(node.key(), source.item(node))))
-                .toList();
+    public static List<Row> of(Plan plan) {
+        Map<Key, PlanItem<?>> keys = new HashMap<>();
+        Map<Key, PlanItem<?>> directories = new HashMap<>();
+        // A directory and its own key have the same bytes.
+        plan.targets()
+                .items()
+                .forEach(item -> (item.source() instanceof DirectoryNode ? directories : keys)
+                        .put(item.source().key(), item));
+        List<Row> rows = new ArrayList<>();
+        for (PlanSource source : plan.sources()) {
+            for (KeyNode node : DirectoryTree.of(source.subtree(), source.top())) {
+                Key key = node.path().key();
+                TreePath target = source.targetOf(node);
+                PlanItem<?> item = switch (node) {
+                    case DirectoryNode directory ->
+                        directories.getOrDefault(
+                                key, new PlanItem<>(directory, target.key(), PlanItem.TargetState.FREE));
+                    // In a copy to v2, a placeholder key is planned as a directory.
+                    case KeyRow row ->
+                        row.path().isOwn() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
+                };
+                if (item != null) {
+                    rows.add(new Row(target, item));
+                }
+            }
+        }
+        return rows;
     }
 
     /**
@@ -36,8 +61,8 @@ public final class PlanRows {
     public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
         return Plan.deleting(rows.stream()
                 .<Write>map(row -> row instanceof DirectoryNode
-                        ? new Write.DeletePrefix(row.key(), revision)
-                        : new Write.Delete(row.key(), Guard.modRevision(row.modRevision())))
+                        ? row.path().deleteAll(revision)
+                        : new Write.Delete(row.path().key(), Guard.modRevision(row.modRevision())))
                 .toList());
     }
 }

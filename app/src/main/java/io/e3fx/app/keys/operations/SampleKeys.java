@@ -69,7 +69,7 @@ public final class SampleKeys {
     public static int write(KeyAccess keys) {
         int created = 0;
         for (Sample sample : SAMPLES) {
-            created += keys.create(TreePath.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
+            created += keys.create(TreePath.of(sample.key()).key(), Bytes.of(sample.value()), sample.ttl())
                             instanceof WriteOutcome.Applied
                     ? 1
                     : 0;

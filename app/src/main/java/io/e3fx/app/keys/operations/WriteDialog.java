@@ -13,12 +13,13 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.EnumSet;
@@ -81,7 +82,7 @@ final class WriteDialog extends RequestDialog {
         value.getStyleClass().add("code-input");
 
         ttl.setPromptText(page.text("ttl.prompt"));
-        shown.filter(node -> node instanceof KeyEntry).ifPresent(node -> {
+        shown.filter(node -> node instanceof KeyRow).ifPresent(node -> {
             node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
             prevIndex.setText(Long.toString(node.modRevision()));
         });
@@ -120,11 +121,13 @@ final class WriteDialog extends RequestDialog {
         switch (form().read()) {
             case WriteForm.Parsed.Invalid(var fault) -> showError(page.text("write.fault." + fault));
             case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
-            when access.revisions().isPresent() -> preview(tree.key());
+            when access.revisions().isPresent() -> preview(TreePath.deletedBy(tree));
             case WriteForm.Parsed.Ready(Write.DeletePrefix tree) ->
-                page.safeguard().confirmIfProduction(page.text("activity.DELETE", tree.key()), () -> send(tree));
+                page.safeguard()
+                        .confirmIfProduction(page.text("activity.DELETE", TreePath.deletedBy(tree)), () -> send(tree));
             case WriteForm.Parsed.Ready(Write write)
-            when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
+            when replacesTtl(write) ->
+                page.safeguard().beforeDetaching(List.of(page.session().access().path(write.key())), () -> send(write));
             case WriteForm.Parsed.Ready(Write write) -> send(write);
         }
     }
@@ -202,7 +205,9 @@ final class WriteDialog extends RequestDialog {
         showError("");
         Nodes.show(response, result instanceof WriteOutcome.Applied);
         switch (result) {
-            case WriteOutcome.Applied(Event event) -> response.setText(describe(event));
+            case WriteOutcome.Applied(WriteEvent event) ->
+                response.setText(describe(
+                        Event.of(page.session().access().path(event.node().key()), event)));
             case WriteOutcome.Conflict _ ->
                 showError(conflictText
                         .map(conflict -> conflict.in(page::text))
@@ -214,7 +219,7 @@ final class WriteDialog extends RequestDialog {
 
     /** Describes the response, and updates the index field for the next conditional write. */
     private String describe(Event event) {
-        if (!event.isDelete() && event.node() instanceof KeyEntry) {
+        if (!event.isDelete() && event.node() instanceof KeyRow) {
             prevIndex.setText(
                     prevIndex.getText().isBlank()
                             ? ""
@@ -223,7 +228,7 @@ final class WriteDialog extends RequestDialog {
         return page.text(
                 "write.done",
                 event.label(),
-                event.node().key(),
+                event.node().path(),
                 Texts.number(event.node().modRevision()),
                 event.prevNode()
                         .map(before -> Texts.number(before.modRevision()))

@@ -85,7 +85,7 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Parsed.Ready(new Write.Append(key, Bytes.of(value), time.orElse(Ttl.NONE)));
+            case POST -> new Parsed.Ready(new Write.Append(key.key(), Bytes.of(value), time.orElse(Ttl.NONE)));
             case DELETE -> new Parsed.Ready(delete());
         };
     }
@@ -101,7 +101,7 @@ public record WriteForm(
         }
         if (flags.contains(Flag.REFRESH)) {
             return time instanceof Ttl.Seconds seconds
-                    ? new Parsed.Ready(new Write.SetTtl(key, seconds, condition.orElse(Guard.PRESENT)))
+                    ? new Parsed.Ready(new Write.SetTtl(key.key(), seconds, condition.orElse(Guard.PRESENT)))
                     : new Parsed.Invalid(Fault.REFRESH_WITHOUT_TTL);
         }
         Guard.Existence existence = switch (prevExist) {
@@ -112,18 +112,18 @@ public record WriteForm(
         return new Parsed.Ready(
                 isDirectory
                         ? V2Writes.putDirectory(key, time, existence)
-                        : new Write.Put(key, Bytes.of(value), time, condition.orElse(existence)));
+                        : new Write.Put(key.key(), Bytes.of(value), time, condition.orElse(existence)));
     }
 
     private Write delete() {
         Optional<Guard> condition = condition();
         if (condition.isPresent()) {
-            return new Write.Delete(key, condition.get());
+            return new Write.Delete(key.key(), condition.get());
         }
         if (flags.contains(Flag.RECURSIVE)) {
-            return new Write.DeletePrefix(key);
+            return key.deleteAll();
         }
-        return flags.contains(Flag.DIR) ? V2Writes.deleteDirectory(key) : Write.delete(key);
+        return flags.contains(Flag.DIR) ? V2Writes.deleteDirectory(key) : Write.delete(key.key());
     }
 
     private Optional<Guard> condition() {

@@ -70,7 +70,7 @@ public record Hit(
 
     static Hit of(KeyNode node, String excerpt) {
         return new Hit(
-                node.key(),
+                node.path(),
                 node instanceof DirectoryNode,
                 excerpt,
                 node.expiration(),

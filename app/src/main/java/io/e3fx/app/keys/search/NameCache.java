@@ -2,11 +2,11 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
@@ -61,8 +61,8 @@ final class NameCache {
             // One v2 event can create or remove any number of directories.
             return false;
         }
-        Bytes name = event.node().key().bytes();
-        if (event.node() instanceof KeyEntry entry && name.startsWith(directory.prefix())) {
+        Bytes name = event.node().path().bytes();
+        if (event.node() instanceof KeyRow entry && name.startsWith(directory.prefix())) {
             changes.put(name, event.isDelete() ? 0 : entry.modRevision());
         }
         return changes.size() <= MAX_CHANGES;
@@ -88,7 +88,7 @@ final class NameCache {
             return;
         }
         int size = nodes.stream()
-                .mapToInt(node -> HEADER_BYTES + node.key().bytes().size())
+                .mapToInt(node -> HEADER_BYTES + node.path().bytes().size())
                 .sum();
         if (bytes + size > maxBytes) {
             generation++;
@@ -96,7 +96,7 @@ final class NameCache {
         }
         ByteBuffer page = ByteBuffer.allocate(size);
         for (KeyNode node : nodes) {
-            last = node.key().bytes();
+            last = node.path().bytes();
             page.putInt(last.size())
                     .put(last.toArray())
                     .putLong(node.modRevision())
@@ -163,15 +163,15 @@ final class NameCache {
         }
 
         private void report(Bytes name, long revision) throws EtcdException {
-            sink.entry(new KeyEntry(
+            sink.entry(new KeyRow(
                     TreePath.of(name, separator), Optional.empty(), Optional.empty(), Optional.empty(), revision, 0));
         }
 
         @Override
-        public void entry(KeyEntry entry) throws EtcdException {
+        public void entry(KeyRow entry) throws EtcdException {
             received.add(entry);
-            if (!changed.containsKey(entry.key().bytes())) {
-                report(entry.key().bytes(), entry.modRevision());
+            if (!changed.containsKey(entry.path().bytes())) {
+                report(entry.path().bytes(), entry.modRevision());
             }
         }
 

@@ -112,9 +112,9 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
      * directory would match too.
      */
     private boolean isInName(KeyNode node) {
-        return isInName(node, node.key().bytes().text())
+        return isInName(node, node.path().bytes().text())
                 || (node instanceof DirectoryNode
-                        && isInName(node, node.key().prefix().text()));
+                        && isInName(node, node.path().prefix().text()));
     }
 
     private boolean isInName(KeyNode node, String name) {
@@ -134,7 +134,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     }
 
     private OptionalInt on(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
-        return words.orElseThrow().on(text, work).orElseThrow(() -> new TooSlowException(node.key()));
+        return words.orElseThrow().on(text, work).orElseThrow(() -> new TooSlowException(node.path()));
     }
 
     private static OptionalInt start(Matcher matcher) {

@@ -5,11 +5,11 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
@@ -192,17 +192,17 @@ final class Search implements TreeSink {
     }
 
     @Override
-    public void entry(KeyEntry entry) {
+    public void entry(KeyRow entry) {
         if (openDirectory.isPresent()) {
             // Match the key's parent prefixes too, because the tree shows them as directories.
-            TreePath parent = entry.key().parent();
+            TreePath parent = entry.path().parent();
             for (TreePath above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
                 match(new DirectoryNode(above));
             }
             openDirectory = Optional.of(parent);
         }
         match(entry);
-        last = entry.key().bytes();
+        last = entry.path().bytes();
         scanned.incrementAndGet();
     }
 
@@ -212,7 +212,7 @@ final class Search implements TreeSink {
     }
 
     @Override
-    public boolean wantsTtl(KeyEntry entry) {
+    public boolean wantsTtl(KeyRow entry) {
         return query.wantsTime() && query.hitIgnoringTtl(entry).isPresent();
     }
 
@@ -226,10 +226,10 @@ final class Search implements TreeSink {
 
     private void match(KeyNode node) {
         if (node instanceof DirectoryNode) {
-            noteDirectory(node.key());
+            noteDirectory(node.path());
         }
         Optional<Hit> match = prefix.isPresent()
-                ? prefix.filter(node.key().bytes()::startsWith).map(_ -> Hit.of(node, ""))
+                ? prefix.filter(node.path().bytes()::startsWith).map(_ -> Hit.of(node, ""))
                 : query.hit(node);
         match.ifPresent(this::add);
     }
@@ -274,7 +274,7 @@ final class Search implements TreeSink {
      * @return false if the hits may no longer be what a new search would find
      */
     boolean apply(Event event, boolean addsHits) {
-        TreePath key = event.node().key();
+        TreePath key = event.node().path();
         if (event.isDelete() && event.node() instanceof DirectoryNode) {
             found.tailMap(key).keySet().stream()
                     .takeWhile(hit -> hit.bytes().startsWith(key.bytes()))
@@ -286,7 +286,7 @@ final class Search implements TreeSink {
         if (!event.isDelete() || key.isOwn()) {
             key.ancestors().forEach(this::noteDirectory);
         }
-        TreePath listed = event.node() instanceof KeyEntry && isDirectory(key) ? key.own() : key;
+        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.own() : key;
         if (event.isDelete()) {
             found.remove(listed);
             // A v3 directory disappears with its last key, possibly without an event, so its hit may now be stale.
@@ -338,8 +338,8 @@ final class Search implements TreeSink {
         }
 
         @Override
-        public void entry(KeyEntry entry) {
-            last = entry.key().bytes();
+        public void entry(KeyRow entry) {
+            last = entry.path().bytes();
             match(lastSubdirectory().<KeyNode>map(DirectoryNode::new).orElse(entry));
         }
 

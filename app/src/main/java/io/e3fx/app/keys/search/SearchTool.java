@@ -239,8 +239,8 @@ public final class SearchTool {
                 .get()
                 .shown()
                 .filter(node ->
-                        node instanceof DirectoryNode && keys.selection().isFoundKey(node.key()))
-                .ifPresent(node -> page.context().background().mailbox().post(() -> model.noteDirectory(node.key())));
+                        node instanceof DirectoryNode && keys.selection().isFoundKey(node.path()))
+                .ifPresent(node -> page.context().background().mailbox().post(() -> model.noteDirectory(node.path())));
     }
 
     private void focusIfPending() {

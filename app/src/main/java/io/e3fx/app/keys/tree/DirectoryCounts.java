@@ -106,7 +106,7 @@ public final class DirectoryCounts {
             return;
         }
         watchedRevision = Math.max(watchedRevision, event.revision());
-        TreePath key = event.node().key();
+        TreePath key = event.node().path();
         Stream.concat(key.ancestors().stream(), Stream.of(top.isAtOrBelow(key) ? top : key))
                 .map(states::get)
                 .filter(Objects::nonNull)

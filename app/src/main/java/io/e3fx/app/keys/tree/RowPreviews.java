@@ -6,6 +6,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -212,13 +213,18 @@ public final class RowPreviews {
 
     /** Reads the values of the given keys. Runs on a background thread. */
     private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
-        List<KeyEntry> nodes =
-                access.get().readAll(wanted.stream().map(Version::key).toList());
+        List<KeyEntry> found = access.get()
+                .readAll(wanted.stream().map(version -> version.key().key()).toList());
         Map<TreePath, TreeEntry> entries = new HashMap<>();
         int largest = 1;
-        for (KeyEntry node : nodes) {
-            entries.put(node.key(), KeyEntry.isMarker(node) ? TreeEntry.marked(node) : TreeEntry.of(node));
-            largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
+        for (KeyEntry entry : found) {
+            for (Version version : wanted) {
+                if (version.key().key().equals(entry.key())) {
+                    KeyRow row = new KeyRow(version.key(), entry);
+                    entries.put(row.path(), KeyEntry.isMarker(row) ? TreeEntry.marked(row) : TreeEntry.of(row));
+                }
+            }
+            largest = Math.max(largest, entry.value().map(Bytes::size).orElse(0));
         }
         return new Batch(entries, largest);
     }

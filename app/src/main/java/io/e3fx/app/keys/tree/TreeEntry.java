@@ -2,9 +2,9 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
@@ -34,10 +34,10 @@ public record TreeEntry(
 
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
-                node.key(),
+                node.path(),
                 node instanceof DirectoryNode,
                 node.value().map(TreeEntry::valuePreview).orElse(""),
-                node instanceof KeyEntry && node.value().isEmpty(),
+                node instanceof KeyRow && node.value().isEmpty(),
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
                 node.modRevision(),
@@ -50,8 +50,8 @@ public record TreeEntry(
     }
 
     /** Creates the directory entry that a directory marker key represents. */
-    static TreeEntry marked(KeyEntry marker) {
-        return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
+    static TreeEntry marked(KeyRow marker) {
+        return new TreeEntry(marker.path(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }
 
     /** Whether the key has a lease whose TTL has not been read. */

@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -20,10 +21,12 @@ public final class ChangeTexts {
 
     private final Texts texts;
     private final FailureMessages failureMessages;
+    private final char separator;
 
-    public ChangeTexts(Texts texts, FailureMessages failureMessages) {
+    public ChangeTexts(Texts texts, FailureMessages failureMessages, char separator) {
         this.texts = texts;
         this.failureMessages = failureMessages;
+        this.separator = separator;
     }
 
     /** Describes the action of a journal entry, without the path. */
@@ -75,7 +78,8 @@ public final class ChangeTexts {
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isFatal))
-                .map(failure -> summary + "\n" + texts.get("changes.notTaken", failure.key(), describeFailure(failure)))
+                .map(failure ->
+                        summary + "\n" + texts.get("changes.notTaken", key(failure.key()), describeFailure(failure)))
                 .orElse(summary);
     }
 
@@ -86,7 +90,7 @@ public final class ChangeTexts {
                 texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.PrefixChanged _ -> texts.get("trouble.changed");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
-            case TaskFailure.Blocked blocked -> blocked(blocked, texts);
+            case TaskFailure.Blocked blocked -> blocked(blocked, separator, texts);
             case TaskFailure.HiddenKeysRemain _ -> texts.get("trouble.hidden");
             case TaskFailure.Expired _ -> texts.get("trouble.ranOut");
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
@@ -100,8 +104,8 @@ public final class ChangeTexts {
     }
 
     /** Explains why a plan excludes a key. */
-    public static String blocked(TaskFailure.Blocked blocked, Texts texts) {
-        return texts.get("blocked." + blocked.reason(), blocked.cause().toString());
+    public static String blocked(TaskFailure.Blocked blocked, char separator, Texts texts) {
+        return texts.get("blocked." + blocked.reason(), blocked.cause().toString(separator));
     }
 
     static Icon icon(JournalEntry entry) {
@@ -131,5 +135,9 @@ public final class ChangeTexts {
 
     Controls controls(String feature) {
         return new Controls(texts, feature);
+    }
+
+    String key(Key key) {
+        return key.toString(separator);
     }
 }

@@ -6,8 +6,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
@@ -25,19 +26,20 @@ final class ChangedDialog {
                 texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
+        TreePath path = page.cluster().access().locate(changed.key());
         Form form = page.form(Icon.WARNING, "changes.conflict");
         form.widen();
         form.onClosed(comparison::close);
-        form.add(Nodes.label(changed.key().toString(), "dialog-path"))
+        form.add(Nodes.label(path.toString(), "dialog-path"))
                 .add(comparison)
-                .confirm(() -> page.cluster().keys().reveal(changed.key()));
+                .confirm(() -> page.cluster().keys().reveal(path));
     }
 
-    private static Bytes value(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
+    private static Bytes value(Optional<Stored> node) {
+        return node.flatMap(Stored::value).orElse(Bytes.EMPTY);
     }
 
-    private static String side(Optional<KeyNode> node, Texts texts) {
+    private static String side(Optional<Stored> node, Texts texts) {
         return node.map(there -> texts.get(
                         there instanceof DirectoryNode ? "changes.conflict.directory" : "changes.conflict.value",
                         Texts.number(there.modRevision())))

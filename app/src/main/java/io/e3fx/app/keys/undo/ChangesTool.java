@@ -21,6 +21,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import java.util.Optional;
@@ -72,7 +73,10 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         undo = new UndoCommands(page, changes);
         copies = new CopyCommands(page);
         PageContext context = page.context();
-        ChangeTexts texts = new ChangeTexts(context.texts(), context.failureMessages());
+        ChangeTexts texts = new ChangeTexts(
+                context.texts(),
+                context.failureMessages(),
+                page.session().access().separator());
         changesView = new ChangesView(changes, texts, this, new ComparisonView(context.background(), context.texts()));
         tasksView = new TasksView(tasks, texts);
     }
@@ -154,8 +158,9 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     @Override
-    public void open(TreePath path) {
-        page.cluster().keys().reveal(path);
+    public void open(Change change) {
+        TreePath path = page.cluster().access().locate(change.key());
+        page.cluster().keys().reveal(change.kind() == Change.Kind.DIRECTORY_DELETED ? path.plain() : path);
     }
 
     @Override

@@ -96,7 +96,7 @@ public final class ChangesViewModel {
      * Returns the activity of this app that changed the key at the given revision; absent for another client's change.
      */
     public Optional<TaskLabel.Activity> ownActivity(TreePath key, long modRevision) {
-        return own.activity(key, modRevision);
+        return own.activity(key.key(), modRevision);
     }
 
     /** Undoes the latest change, or redoes the most recently undone one. */
@@ -119,7 +119,8 @@ public final class ChangesViewModel {
         if (isRunning) {
             return;
         }
-        List<TreePath> corrupt = UndoRun.corrupt(entry, direction);
+        List<TreePath> corrupt =
+                UndoRun.corrupt(entry, direction).stream().map(keys::locate).toList();
         if (corrupt.isEmpty()) {
             start(entry, direction, prompts);
         } else {

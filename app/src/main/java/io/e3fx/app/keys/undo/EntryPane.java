@@ -9,10 +9,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
@@ -36,7 +35,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     public interface Actions {
         /** Reveals the key in the main window. */
-        void open(TreePath path);
+        void open(Change change);
 
         void copyValue(Bytes value);
 
@@ -100,7 +99,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     /** Reveals the selected key in the main window. */
     void openKey() {
-        item().ifPresent(item -> actions.open(item.change().key()));
+        item().ifPresent(item -> actions.open(item.change()));
     }
 
     private Optional<JournalEntry.Item> item() {
@@ -119,7 +118,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
             case UNDONE -> ", " + texts.get("changes.state.undone");
             case REJECTED -> ", " + texts.get("changes.state.rejected");
         };
-        cell.setText(change.key() + "   " + texts.kind(change.kind()) + state);
+        cell.setText(texts.key(change.key()) + "   " + texts.kind(change.kind()) + state);
         cell.setGraphic(ChangeTexts.icon(change.kind()).view());
     }
 
@@ -129,8 +128,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         before.show(change.flatMap(Change::before));
         after.show(change.flatMap(Change::after));
         boolean hasValues =
-                change.flatMap(Change::before).flatMap(KeyNode::value).isPresent()
-                        && change.flatMap(Change::after).flatMap(KeyNode::value).isPresent();
+                change.flatMap(Change::before).flatMap(Stored::value).isPresent()
+                        && change.flatMap(Change::after).flatMap(Stored::value).isPresent();
         compare.setDisable(!hasValues);
         boolean isCompared = hasValues && compare.isSelected();
         Nodes.show(comparison, isCompared);
@@ -171,22 +170,22 @@ public final class EntryPane extends VBox implements AutoCloseable {
             getChildren().addAll(head, value);
         }
 
-        void show(Optional<KeyNode> node) {
-            whole = node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
+        void show(Optional<Stored> node) {
+            whole = node.flatMap(Stored::value).orElse(Bytes.EMPTY);
             facts.setText(facts(node));
             String readable = ByteKind.readable(whole);
             value.setText(
                     readable.length() > SHOWN_CHARACTERS
                             ? readable.substring(0, SHOWN_CHARACTERS) + "\u2026"
                             : readable);
-            copy.setDisable(node.flatMap(KeyNode::value).isEmpty());
+            copy.setDisable(node.flatMap(Stored::value).isEmpty());
         }
 
-        private String facts(Optional<KeyNode> node) {
+        private String facts(Optional<Stored> node) {
             if (node.isEmpty()) {
                 return texts.get("changes.nothing");
             }
-            KeyNode there = node.get();
+            Stored there = node.get();
             String what = there instanceof DirectoryNode
                     ? texts.get("details.directory")
                     : texts.get("changes.index", Texts.number(there.modRevision()));

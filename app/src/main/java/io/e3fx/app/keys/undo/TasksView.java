@@ -54,7 +54,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         failures = ui.list("troubles", (cell, failure) -> {
             cell.setWrapText(true);
             cell.setPrefWidth(0);
-            cell.setText(failure.key() + "\n" + texts.describeFailure(failure));
+            cell.setText(texts.key(failure.key()) + "\n" + texts.describeFailure(failure));
         });
         outcome.getStyleClass().add("task-outcome");
         VBox report = new VBox(outcome, failures);

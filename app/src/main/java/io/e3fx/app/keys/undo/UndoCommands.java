@@ -25,7 +25,10 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
     public UndoCommands(Page page, ChangesViewModel changes) {
         this.page = page;
         this.changes = changes;
-        texts = new ChangeTexts(page.context().texts(), page.context().failureMessages());
+        texts = new ChangeTexts(
+                page.context().texts(),
+                page.context().failureMessages(),
+                page.session().access().separator());
     }
 
     /** Undoes or redoes the journal entry with the given number. */

@@ -7,6 +7,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
@@ -330,5 +331,10 @@ public record ConnectionSettings(
     public boolean isUnverified() {
         return tls.filter(files -> files.files().check() == TlsFiles.Check.OFF).isPresent()
                 && endpoints.stream().anyMatch(Endpoint::isSecure);
+    }
+
+    /** Returns the path of a key with this connection's separator, which is never that of an own key. */
+    public TreePath path(Key key) {
+        return TreePath.of(key.bytes(), separator());
     }
 }

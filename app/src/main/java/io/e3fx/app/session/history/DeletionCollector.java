@@ -36,7 +36,7 @@ final class DeletionCollector {
 
     /** Processes the next event of a key. Events of different keys may arrive in any order. */
     void accept(Event event) {
-        DeletedKey earlier = byKey.get(event.node().key());
+        DeletedKey earlier = byKey.get(event.node().path());
         if (earlier != null) {
             remove(earlier);
         }
@@ -61,7 +61,7 @@ final class DeletionCollector {
 
     private void add(KeyNode before, long revision) {
         DeletedKey deleted = new DeletedKey(
-                before.key(), revision, before.value().map(Bytes::size).orElse(0), before.lease() != 0);
+                before.path(), revision, before.value().map(Bytes::size).orElse(0), before.lease() != 0);
         deletions.computeIfAbsent(revision, _ -> new TreeMap<>()).put(deleted.key(), deleted);
         byKey.put(deleted.key(), deleted);
         keyBytes += deleted.key().bytes().size();

@@ -7,7 +7,7 @@ import io.e3fx.client.tree.TreePath;
 public record KeyChange(TreePath key, long revision, boolean isCreate, boolean isDelete) {
 
     public static KeyChange of(Event event) {
-        TreePath key = event.node().key();
+        TreePath key = event.node().path();
         return new KeyChange(key.isOwn() ? key.parent() : key, event.revision(), event.isCreate(), event.isDelete());
     }
 

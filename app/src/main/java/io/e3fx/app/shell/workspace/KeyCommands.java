@@ -97,7 +97,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 .stateProperty()
                 .get()
                 .shown()
-                .filter(node -> node.key().equals(directory))
+                .filter(node -> node.path().equals(directory))
                 .ifPresent(this::delete);
     }
 

@@ -13,7 +13,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.Iterator;
 import java.util.List;
@@ -67,7 +67,7 @@ class KeyComparisonTest {
     }
 
     private static Retries.Call<Replica> has(String value, long modRevision, long storeRevision) {
-        KeyEntry node = new KeyEntry(
+        KeyRow node = new KeyRow(
                 TreePath.of("/k"), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), modRevision, 1);
         return () -> new Replica(Optional.of(node), storeRevision);
     }

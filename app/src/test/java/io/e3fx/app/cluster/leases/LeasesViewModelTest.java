@@ -7,8 +7,8 @@ import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +115,7 @@ class LeasesViewModelTest {
             throw new AssertionError(failure);
         });
         work();
-        assertThat(results.getFirst().orElseThrow().keys()).containsExactly(TreePath.of("/a"), TreePath.of("/b"));
+        assertThat(results.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(listed()).containsExactly(7L);
         model.revoke(results.removeFirst().orElseThrow(), results::add, failure -> {
             throw new AssertionError(failure);

@@ -9,6 +9,7 @@ import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
@@ -86,15 +87,17 @@ class DraftFilesTest {
 
     @Test
     void persistsLease() throws IOException {
-        KeyEntry leased = new KeyEntry(
+        KeyRow leased = new KeyRow(
                 TreePath.of("/a"),
-                Optional.of(Bytes.of("old")),
-                Optional.of(Instant.EPOCH),
-                Optional.empty(),
-                5,
-                5,
-                Long.MIN_VALUE + 1,
-                0);
+                new KeyEntry(
+                        TreePath.of("/a").key(),
+                        Optional.of(Bytes.of("old")),
+                        Optional.of(Instant.EPOCH),
+                        Optional.empty(),
+                        5,
+                        5,
+                        Long.MIN_VALUE + 1,
+                        0));
         Draft draft = new Draft(leased, Bytes.of("new"));
         files().save(draft);
         assertThat(files().load().drafts()).containsExactly(draft);

@@ -22,6 +22,7 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.List;
@@ -30,13 +31,14 @@ import org.junit.jupiter.api.Test;
 
 class EditStateTest {
 
-    private static final KeyEntry BASE = key("/k", "old", 5);
-    private static final KeyEntry NEWER = key("/k", "theirs", 8);
+    private static final KeyRow BASE = key("/k", "old", 5);
+    private static final KeyRow NEWER = key("/k", "theirs", 8);
     private static final Theirs SAME = new Theirs.Same();
     private static final Note NONE = new Note.None();
     private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
-    private static final Input LEASED_CONFLICT =
-            conflict(new KeyEntry(NEWER.key(), NEWER.value(), Optional.empty(), Optional.empty(), 7, 1, 42, 2));
+    private static final Input LEASED_CONFLICT = conflict(new KeyRow(
+            NEWER.path(),
+            new KeyEntry(NEWER.path().key(), NEWER.value(), Optional.empty(), Optional.empty(), 7, 1, 42, 2)));
     private static final Input NO_RESPONSE =
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
@@ -50,9 +52,9 @@ class EditStateTest {
     void hidesValueWhenPermissionIsRevokedButNotWhenUnreachable() {
         EditState viewing = new EditState.Viewing(BASE);
         EtcdException denied = new RejectedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
-        assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
-                .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
-        assertThat(viewing.next(new Input.NotRead(BASE.key(), new ClientException(Reason.UNREACHABLE, ""))))
+        assertThat(viewing.next(new Input.NotRead(BASE.path(), denied)))
+                .isEqualTo(new EditState.Unreadable(BASE.path(), denied));
+        assertThat(viewing.next(new Input.NotRead(BASE.path(), new ClientException(Reason.UNREACHABLE, ""))))
                 .isEqualTo(viewing);
     }
 
@@ -97,7 +99,7 @@ class EditStateTest {
 
     @Test
     void showsSavedValue() {
-        KeyEntry saved = key("/k", "mine", 6);
+        KeyRow saved = key("/k", "mine", 6);
         assertThat(saving.next(applied(saved))).isEqualTo(new EditState.Viewing(saved));
     }
 
@@ -144,7 +146,7 @@ class EditStateTest {
 
     @Test
     void detectsAppliedSaveAfterLostResponse() {
-        KeyEntry done = key("/k", "mine", 6);
+        KeyRow done = key("/k", "mine", 6);
         EditState resolving = saving.next(NO_RESPONSE);
         assertThat(resolving.next(new Input.Read(done)))
                 .isEqualTo(new EditState.Viewing(done, ViewNote.SAVE_CONFIRMED));
@@ -210,7 +212,7 @@ class EditStateTest {
 
     @Test
     void warnsBeforeSavingInvalidJson() {
-        KeyEntry json = key("/k", "{\"a\": 1}", 5);
+        KeyRow json = key("/k", "{\"a\": 1}", 5);
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("{\"a\": 1")))
@@ -258,7 +260,7 @@ class EditStateTest {
 
     @Test
     void ttlOnlyChangeIsNotAConflict() {
-        KeyEntry renewed = expiring("/k", "old", 8, Instant.EPOCH);
+        KeyRow renewed = expiring("/k", "old", 8, Instant.EPOCH);
         assertThat(typed.next(new Input.ServerChanged(renewed)))
                 .isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
         assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
@@ -266,7 +268,7 @@ class EditStateTest {
 
     @Test
     void saveCanBeRetriedAfterConcurrentTtlRenewal() {
-        KeyEntry renewed = key("/k", "old", 8);
+        KeyRow renewed = key("/k", "old", 8);
         EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
         assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
         assertThat(rejected.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
@@ -274,7 +276,7 @@ class EditStateTest {
 
     @Test
     void conflictClearsWhenServerValueIsReverted() {
-        KeyEntry back = key("/k", "old", 9);
+        KeyRow back = key("/k", "old", 9);
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(back)))
                 .isEqualTo(new Editing(back, Bytes.of("mine"), SAME, new Note.Renewed()));
@@ -282,7 +284,7 @@ class EditStateTest {
 
     @Test
     void skipsSaveIfServerHasSameValue() {
-        KeyEntry same = key("/k", "mine", 8);
+        KeyRow same = key("/k", "mine", 8);
         EditState shown = new EditState.Viewing(same, ViewNote.UP_TO_DATE);
         assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
                 .isEqualTo(shown);
@@ -299,11 +301,11 @@ class EditStateTest {
 
     @Test
     void changeDuringMergeRemainsAConflict() {
-        KeyEntry newest = key("/k", "newest", 9);
+        KeyRow newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(newest), NONE));
-        KeyEntry back = key("/k", "old", 9);
+        KeyRow back = key("/k", "old", 9);
         assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(back), NONE));
         assertThat(conflict.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED))
@@ -314,11 +316,12 @@ class EditStateTest {
     @Test
     void conflictOnUnleasedKeyNeedsNoExtraRead() {
         EditState comparing = saving.next(LEASED_CONFLICT);
-        for (KeyEntry current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
+        for (KeyRow current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
             assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
         }
-        assertThat(saving.next(new Input.Written(new WriteOutcome.Conflict(BASE.key(), Optional.empty()))))
-                .isEqualTo(comparing.next(new Input.NotFound(BASE.key())));
+        assertThat(saving.next(
+                        new Input.Written(new WriteOutcome.Conflict(BASE.path().key(), Optional.empty()))))
+                .isEqualTo(comparing.next(new Input.NotFound(BASE.path())));
     }
 
     @Test
@@ -327,11 +330,12 @@ class EditStateTest {
                 .isInstanceOf(EditState.Comparing.class);
     }
 
-    private static Input applied(KeyEntry node) {
-        return new Input.Written(new WriteOutcome.Applied(Event.put(node, Optional.empty())));
+    private static Input applied(KeyRow node) {
+        return new Input.Written(
+                new WriteOutcome.Applied(Event.put(node, Optional.empty()).flat()));
     }
 
-    private static Input conflict(KeyEntry current) {
-        return new Input.Written(new WriteOutcome.Conflict(current.key(), Optional.of(current)));
+    private static Input conflict(KeyRow current) {
+        return new Input.Written(new WriteOutcome.Conflict(current.path().key(), Optional.of(current.stored())));
     }
 }

@@ -11,8 +11,8 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
@@ -50,10 +50,10 @@ class EditorViewModelTest {
 
     @Test
     void savesRestoredDraftOfKeyWithKeysBelowIt() {
-        KeyEntry base = (KeyEntry) keys.put("/k", "old").node();
+        KeyRow base = (KeyRow) keys.put("/k", "old").node();
         keys.put("/k/below", "v");
         editor.restore(List.of(new Draft(base, Bytes.of("new"))));
-        editor.select(Optional.of(base.key()));
+        editor.select(Optional.of(base.path()));
         editor.save();
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
         assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::value)).contains(Bytes.of("new"));
@@ -66,7 +66,7 @@ class EditorViewModelTest {
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock(),
-                key -> Optional.of(directory).filter(known -> known.key().equals(key)));
+                key -> Optional.of(directory).filter(known -> known.path().equals(key)));
         withKnownSize.select(Optional.of(TreePath.of("/large")));
         assertThat(withKnownSize.stateProperty().get().shown()).contains(directory);
         withKnownSize.select(Optional.of(TreePath.of("/k")));
@@ -118,7 +118,7 @@ class EditorViewModelTest {
 
     private Draft draftOfAnotherHistory() {
         return new Draft(
-                (KeyEntry) new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
+                (KeyRow) new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
     }
 
     @ParameterizedTest

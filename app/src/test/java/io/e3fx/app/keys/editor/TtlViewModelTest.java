@@ -10,6 +10,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -51,7 +52,7 @@ class TtlViewModelTest {
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(last())
                 .isEqualTo(new Write.Put(
-                        TreePath.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
+                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Ok());
     }
 
@@ -62,8 +63,7 @@ class TtlViewModelTest {
         kit.clock().advance(Duration.ofSeconds(20));
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
-                .isEqualTo(new Write.SetTtl(
-                        TreePath.of("/k"), new Ttl.Seconds(70), Guard.modRevision(node.modRevision())));
+                .isEqualTo(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(70), Guard.modRevision(node.modRevision())));
     }
 
     @Test
@@ -72,8 +72,7 @@ class TtlViewModelTest {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
         assertThat(last())
-                .isEqualTo(new Write.Put(
-                        TreePath.of("/k"), Bytes.of("v"), Ttl.NONE, Guard.modRevision(node.modRevision())));
+                .isEqualTo(new Write.Put(Key.of("/k"), Bytes.of("v"), Ttl.NONE, Guard.modRevision(node.modRevision())));
     }
 
     @Test
@@ -82,11 +81,11 @@ class TtlViewModelTest {
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
-        assertThat(last()).isEqualTo(new DirectoryWrite.Update(TreePath.of("/d"), new Ttl.Seconds(60)));
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
         model.set(Duration.ofSeconds(5), Notice.QUIET);
-        assertThat(last()).isEqualTo(new Write.SetTtl(TreePath.of("/d"), new Ttl.Seconds(5), Guard.NONE));
+        assertThat(last()).isEqualTo(new Write.SetTtl(Key.of("/d"), new Ttl.Seconds(5), Guard.NONE));
         model.remove();
-        assertThat(last()).isEqualTo(new DirectoryWrite.Update(TreePath.of("/d"), Ttl.NONE));
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
     }
 
     @ParameterizedTest
@@ -113,7 +112,7 @@ class TtlViewModelTest {
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(model.outcomeProperty().get())
                 .isEqualTo(new Outcome.Failed(
-                        new WriteOutcome.Conflict(TreePath.of("/k"), Optional.empty()),
+                        new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
                         Optional.of(new ConflictText("problem.100", TreePath.of("/k")))
                                 .filter(_ -> api == ApiVersion.V2)));
     }
@@ -156,7 +155,7 @@ class TtlViewModelTest {
     }
 
     private KeyNode show(String key, Ttl ttl) {
-        keys.write(Write.create(TreePath.of(key), Bytes.of("v"), ttl));
+        keys.write(Write.create(TreePath.of(key).key(), Bytes.of("v"), ttl));
         KeyNode node = keys.node(key).orElseThrow();
         model.show(node);
         return node;

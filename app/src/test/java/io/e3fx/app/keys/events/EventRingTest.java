@@ -87,7 +87,7 @@ class EventRingTest {
     private List<String> keys() {
         return ring.newestFirst().stream()
                 .map(seen ->
-                        seen.event().node().key() + " " + seen.event().node().modRevision())
+                        seen.event().node().path() + " " + seen.event().node().modRevision())
                 .toList();
     }
 

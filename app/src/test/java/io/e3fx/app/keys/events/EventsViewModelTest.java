@@ -107,7 +107,7 @@ class EventsViewModelTest {
 
     private static List<String> keys(EventsViewModel model) {
         return model.stateProperty().get().events().stream()
-                .map(seen -> seen.event().node().key())
+                .map(seen -> seen.event().node().path())
                 .map(TreePath::toString)
                 .toList();
     }

@@ -42,7 +42,7 @@ class WatchedKeysViewModelTest {
 
     private List<String> reported() {
         return model.unseenProperty().get().stream()
-                .map(seen -> seen.kind() + " " + seen.event().node().key())
+                .map(seen -> seen.kind() + " " + seen.event().node().path())
                 .toList();
     }
 

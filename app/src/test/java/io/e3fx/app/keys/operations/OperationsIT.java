@@ -14,7 +14,9 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -89,8 +91,7 @@ abstract class OperationsIT {
         use(ApiVersion.V2);
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
-        while (!(keys.write(Write.put(TreePath.of("/started"), Bytes.of(""), Ttl.NONE))
-                instanceof WriteOutcome.Applied)) {
+        while (!(keys.write(Write.put(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteOutcome.Applied)) {
             assertThat(clock.instant()).as("the cluster accepts writes").isBefore(deadline);
             Thread.onSpinWait();
         }
@@ -110,8 +111,8 @@ abstract class OperationsIT {
     @BeforeEach
     void clear() {
         for (Session session : sessions.values()) {
-            session.keys().write(new Write.DeletePrefix(TreePath.of("/a")));
-            session.keys().write(new Write.DeletePrefix(TreePath.of("/b")));
+            session.keys().write(TreePath.of("/a").deleteAll());
+            session.keys().write(TreePath.of("/b").deleteAll());
         }
         use(ApiVersion.V2);
     }
@@ -122,7 +123,7 @@ abstract class OperationsIT {
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
         TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, _ -> false);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(TreePath.of("/a/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a/d")));
         assertThat(other.get("/b/d/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));
@@ -143,7 +144,7 @@ abstract class OperationsIT {
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder(TreePath.of("/a/k"), TreePath.of("/b/l"));
+                .containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
         assertThat(read("/a/k").value()).contains(Bytes.of("theirs"));
         assertThat(read("/b/l").value()).contains(Bytes.of("newer"));
         assertThat(read("/a/l").value()).contains(Bytes.of("1"));
@@ -166,15 +167,15 @@ abstract class OperationsIT {
         try (var watch = other.stream(Watch.subtree(TreePath.of("/a")))) {
             KeyNode read = other.get("/a/k").value().entry();
             WriteOutcome refreshed = keys.write(
-                    new Write.SetTtl(TreePath.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
+                    new Write.SetTtl(Key.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
             assertThat(refreshed).isInstanceOf(WriteOutcome.Applied.class);
             KeyNode after = other.get("/a/k").value().entry();
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.SetTtl(
-                            TreePath.of("/a/k"), new Ttl.Seconds(5), Guard.modRevision(read.modRevision()))))
+                            Key.of("/a/k"), new Ttl.Seconds(5), Guard.modRevision(read.modRevision()))))
                     .isInstanceOf(WriteOutcome.Conflict.class);
-            keys.save(TreePath.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
+            keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
                     .isEmpty();
@@ -184,13 +185,13 @@ abstract class OperationsIT {
 
     @Test
     void setsRefreshesAndRemovesDirectoryTtl() throws Exception {
-        keys.write(new DirectoryWrite.Create(TreePath.of("/a"), Ttl.NONE));
-        keys.write(new DirectoryWrite.Update(TreePath.of("/a"), new Ttl.Seconds(100)));
+        keys.write(new DirectoryWrite.Create(Key.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
         assertThat(other.get("/a").value().ttl()).isPresent();
-        assertThat(keys.write(new Write.SetTtl(TreePath.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
+        assertThat(keys.write(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(other.get("/a").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-        keys.write(new DirectoryWrite.Update(TreePath.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(Key.of("/a"), Ttl.NONE));
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
 
@@ -235,8 +236,8 @@ abstract class OperationsIT {
         assertThat(undone.reports.getFirst().failures())
                 .anySatisfy(failure -> assertThat(failure)
                         .isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-                            assertThat(changed.key()).isEqualTo(TreePath.of("/b/k"));
-                            assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
+                            assertThat(changed.key()).isEqualTo(Key.of("/b/k"));
+                            assertThat(changed.now().flatMap(Stored::value)).contains(Bytes.of("theirs"));
                         }));
         assertThat(values("/b")).containsOnlyKeys("/b/k");
         assertThat(read("/b/k").value()).contains(Bytes.of("theirs"));
@@ -307,8 +308,9 @@ abstract class OperationsIT {
         long shown = read("/a/k").modRevision();
         set("/a/k", "theirs");
 
-        assertThat(keys.save(TreePath.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
-                .isEqualTo(new WriteOutcome.Conflict(TreePath.of("/a/k"), Optional.of(read("/a/k"))));
+        assertThat(keys.save(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
+                .isEqualTo(new WriteOutcome.Conflict(
+                        Key.of("/a/k"), Optional.of(read("/a/k").stored())));
     }
 
     @ParameterizedTest
@@ -329,10 +331,10 @@ abstract class OperationsIT {
 
             assertThat(cut.keys()
                             .withRetries(() -> false)
-                            .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modRevision()))
+                            .save(shown.path().key(), Bytes.of("saved"), Ttl.NONE, shown.modRevision()))
                     .isInstanceOfSatisfying(
                             WriteOutcome.Applied.class,
-                            done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
+                            done -> assertThat(done.event().prevNode().flatMap(Stored::value))
                                     .contains(Bytes.of("old")));
         }
         assertThat(wasLost).isTrue();
@@ -355,7 +357,7 @@ abstract class OperationsIT {
     }
 
     private void set(String key, String value, Ttl ttl) {
-        assertThat(keys.write(Write.put(TreePath.of(key), Bytes.of(value), ttl)))
+        assertThat(keys.write(Write.put(TreePath.of(key).key(), Bytes.of(value), ttl)))
                 .isInstanceOf(WriteOutcome.Applied.class);
     }
 
@@ -371,7 +373,7 @@ abstract class OperationsIT {
                 assertDoesNotThrow(() -> keys.subtree(path, LIMITS.planned(), _ -> {}))
                         .keys()
                         .forEach(node -> node.value()
-                                .ifPresent(value -> values.put(node.key().text(), value.text())));
+                                .ifPresent(value -> values.put(node.path().text(), value.text())));
             }
         }
         return values;

@@ -12,9 +12,9 @@ import io.e3fx.app.keys.search.SearchInput.Size;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,7 @@ class QueryTest {
     private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
         return value.isEmpty()
                 ? new DirectoryNode(TreePath.of(key), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1)
-                : new KeyEntry(
-                        TreePath.of(key), value.map(Bytes::of), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
+                : new KeyRow(TreePath.of(key), value.map(Bytes::of), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
     }
 
     private static Query words(String words, Place place) {
@@ -114,7 +113,7 @@ class QueryTest {
 
     @Test
     void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
-        KeyEntry secret = new KeyEntry(
+        KeyRow secret = new KeyRow(
                 TreePath.of("/s"), Optional.of(Samples.secret("hunter2")), Optional.empty(), Optional.empty(), 7, 1);
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();

@@ -229,7 +229,7 @@ class SearchViewModelTest {
         var _ = cache.scan(_ -> {});
         AtomicInteger reads = countReads();
         List<TreePath> names = new ArrayList<>();
-        var _ = cache.scan(entry -> names.add(entry.key()));
+        var _ = cache.scan(entry -> names.add(entry.path()));
         assertThat(names).hasSize(600).doesNotHaveDuplicates();
         assertThat(reads).hasValue(1);
     }

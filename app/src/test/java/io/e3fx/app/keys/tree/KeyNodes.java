@@ -1,10 +1,11 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +16,8 @@ public final class KeyNodes {
 
     private KeyNodes() {}
 
-    public static KeyEntry key(String key, String value, long modRevision) {
-        return new KeyEntry(
+    public static KeyRow key(String key, String value, long modRevision) {
+        return new KeyRow(
                 TreePath.of(key),
                 Optional.of(Bytes.of(value)),
                 Optional.empty(),
@@ -25,8 +26,8 @@ public final class KeyNodes {
                 modRevision);
     }
 
-    public static KeyEntry expiring(String key, String value, long modRevision, Instant expiration) {
-        return new KeyEntry(
+    public static KeyRow expiring(String key, String value, long modRevision, Instant expiration) {
+        return new KeyRow(
                 TreePath.of(key),
                 Optional.of(Bytes.of(value)),
                 Optional.of(expiration),
@@ -56,7 +57,7 @@ public final class KeyNodes {
     public static Event removal(String label, String key, boolean isDirectory, long modRevision) {
         KeyNode node = isDirectory
                 ? new DirectoryNode(TreePath.of(key), Optional.empty(), Optional.empty(), modRevision, 1)
-                : new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), modRevision, 1);
-        return new Event(Event.Type.DELETE, label, node, Optional.empty());
+                : new KeyRow(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), modRevision, 1);
+        return new Event(EventType.DELETE, label, node, Optional.empty());
     }
 }

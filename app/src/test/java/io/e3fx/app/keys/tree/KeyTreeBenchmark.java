@@ -14,9 +14,11 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -261,9 +263,9 @@ class KeyTreeBenchmark {
             return new Lookup(Optional.of(KeyNodes.directory(directory.toString(), 1)), 1);
         }
 
-        private static KeyEntry withoutValue(KeyNode key) {
-            return new KeyEntry(
-                    key.key(),
+        private static KeyRow withoutValue(KeyNode key) {
+            return new KeyRow(
+                    key.path(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
@@ -278,7 +280,7 @@ class KeyTreeBenchmark {
         }
 
         @Override
-        public List<KeyEntry> readAll(List<TreePath> keys) {
+        public List<KeyEntry> readAll(List<Key> keys) {
             return List.of();
         }
     }

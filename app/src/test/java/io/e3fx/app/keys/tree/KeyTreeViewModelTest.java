@@ -9,6 +9,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -262,10 +263,10 @@ class KeyTreeViewModelTest {
     @Test
     void rereadsSilentlyRefreshedKeyEachTimeItsTtlElapses() {
         keys.use(ApiVersion.V2);
-        keys.write(Write.put(TreePath.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
+        keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(TreePath.ROOT);
         for (int end = 10; end <= 20; end += 5) {
-            keys.write(new Write.SetTtl(TreePath.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
+            keys.write(new Write.SetTtl(Key.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
             model.tick(kit.clock().instant().plusSeconds(end - 2));
             assertThat(model.treeProperty()
                             .get()

@@ -9,8 +9,10 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -41,7 +43,7 @@ class RowPreviewsTest {
             new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
-    private Function<TreePath, KeyEntry> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
+    private Function<TreePath, KeyRow> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
     private List<TreeEntry> rows = List.of();
     private Instant now = Instant.EPOCH;
     private boolean isDown;
@@ -183,8 +185,11 @@ class RowPreviewsTest {
                 .toList();
     }
 
-    private static KeyEntry node(TreePath key, Optional<String> value, long revision, long lease) {
-        return new KeyEntry(key, value.map(Bytes::of), Optional.empty(), Optional.empty(), revision, 1, lease, 1);
+    private static KeyRow node(TreePath key, Optional<String> value, long revision, long lease) {
+        return new KeyRow(
+                key,
+                new KeyEntry(
+                        key.key(), value.map(Bytes::of), Optional.empty(), Optional.empty(), revision, 1, lease, 1));
     }
 
     private void show(List<TreeEntry> entries) {
@@ -210,9 +215,10 @@ class RowPreviewsTest {
 
     private final class Cluster extends UnsupportedKeys {
         @Override
-        public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException {
-            valueRequests.add(keys);
-            return result(keys.stream().map(stored).toList());
+        public List<KeyEntry> readAll(List<Key> keys) throws EtcdException {
+            List<TreePath> paths = keys.stream().map(this::locate).toList();
+            valueRequests.add(paths);
+            return result(paths.stream().map(stored).map(KeyRow::entry).toList());
         }
 
         @Override

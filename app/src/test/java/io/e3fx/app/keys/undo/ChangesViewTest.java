@@ -12,9 +12,11 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
@@ -46,7 +48,10 @@ class ChangesViewTest implements ChangesView.Actions {
     void start(Stage stage) {
         Texts texts = Texts.load();
         view = new ChangesView(
-                model, new ChangeTexts(texts, new FailureMessages(texts)), this, new ComparisonView(background, texts));
+                model,
+                new ChangeTexts(texts, new FailureMessages(texts), TreePath.SLASH),
+                this,
+                new ComparisonView(background, texts));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }
@@ -87,7 +92,7 @@ class ChangesViewTest implements ChangesView.Actions {
     public void undoOrRedoNext(Direction direction) {}
 
     @Override
-    public void open(TreePath path) {}
+    public void open(Change change) {}
 
     @Override
     public void copyValue(Bytes value) {}
@@ -99,7 +104,7 @@ class ChangesViewTest implements ChangesView.Actions {
         robot.interact(() -> {
             int before = model.journalProperty().get().entries().size();
             IntStream.rangeClosed(before + 1, before + count)
-                    .forEach(i -> model.keys().create(TreePath.of("/k" + i), Bytes.of(""), Ttl.NONE));
+                    .forEach(i -> model.keys().create(Key.of("/k" + i), Bytes.of(""), Ttl.NONE));
         });
     }
 

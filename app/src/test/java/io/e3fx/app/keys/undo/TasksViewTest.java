@@ -8,6 +8,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -31,7 +32,7 @@ class TasksViewTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        view = new TasksView(model, new ChangeTexts(texts, new FailureMessages(texts)));
+        view = new TasksView(model, new ChangeTexts(texts, new FailureMessages(texts), TreePath.SLASH));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }

@@ -3,8 +3,8 @@ package io.e3fx.app.session.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +75,8 @@ class DeletionCollectorTest {
         }
     }
 
-    private static KeyEntry node(String key, long revision) {
-        return new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), revision, 1);
+    private static KeyRow node(String key, long revision) {
+        return new KeyRow(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), revision, 1);
     }
 
     private List<String> lines() {

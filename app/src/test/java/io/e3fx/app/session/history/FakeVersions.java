@@ -4,10 +4,10 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,7 +25,7 @@ public final class FakeVersions implements PastRevisions {
 
     public KeyEntry version(String key, long version) {
         return new KeyEntry(
-                TreePath.of(key),
+                Key.of(key),
                 Optional.of(Bytes.of("value" + version + padding)),
                 Optional.empty(),
                 Optional.empty(),
@@ -53,12 +53,12 @@ public final class FakeVersions implements PastRevisions {
     public KeyAccess keysAt(long revision) {
         return new UnsupportedKeys() {
             @Override
-            public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException {
+            public List<KeyEntry> readAll(List<Key> keys) throws EtcdException {
                 reads.add(keys.getFirst() + "@" + revision);
                 if (revision < compacted) {
                     throw new RejectedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
                 }
-                return List.of(version(keys.getFirst().text(), revision / 10));
+                return List.of(version(keys.getFirst().bytes().text(), revision / 10));
             }
         };
     }

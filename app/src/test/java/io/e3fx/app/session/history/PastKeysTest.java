@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,12 +85,12 @@ class PastKeysTest {
     }
 
     private void deleted(String key, long index) {
-        KeyEntry gone = new KeyEntry(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
+        KeyRow gone = new KeyRow(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
         history.add(Event.delete(gone, Optional.of(node(key, "v", index - 1))));
     }
 
-    private static KeyEntry node(String key, String value, long index) {
-        return new KeyEntry(
+    private static KeyRow node(String key, String value, long index) {
+        return new KeyRow(
                 TreePath.of(key), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), index, index);
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
@@ -12,6 +13,7 @@ import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,7 @@ public class UnsupportedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected read");
     }
 
@@ -64,6 +66,11 @@ public class UnsupportedKeys implements KeyAccess {
     @Override
     public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
         throw new AssertionError("unexpected mutation");
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return V2Names.path(key);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Key;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Rollback detection must be correct in whichever order events, responses and a restore reach the client. */
 class RollbackDetectionTest {
 
-    private static final Write PUT = Write.put(TreePath.of("/k"), Bytes.of("v"), Ttl.NONE);
+    private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);
 
     @AutoClose
     private final TestKit kit = new TestKit();

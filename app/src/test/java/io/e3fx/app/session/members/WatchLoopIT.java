@@ -7,6 +7,7 @@ import io.e3fx.app.OneMember;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
@@ -54,7 +55,7 @@ class WatchLoopIT {
     }
 
     private void put(V3Client client) throws Exception {
-        Writes.applied(client, Write.put(TreePath.of("k"), Bytes.of("v"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("k"), Bytes.of("v"), Ttl.NONE));
         assertThat(updates.take()).isInstanceOf(WatchUpdate.Changed.class);
     }
 }

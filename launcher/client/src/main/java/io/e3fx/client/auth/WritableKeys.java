@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 
 /** The keys that the user's roles allowed writing when the roles were read. Immutable; sends no requests. */
 public interface WritableKeys {
@@ -8,19 +9,19 @@ public interface WritableKeys {
     /** Allows all keys. Also used when the permissions are unknown. */
     WritableKeys ALL = new WritableKeys() {
         @Override
-        public boolean contains(TreePath key) {
+        public boolean contains(Key key) {
             return true;
         }
 
         @Override
-        public boolean containsAnyIn(TreePath directory) {
+        public boolean containsAnyWith(Bytes prefix) {
             return true;
         }
     };
 
     /** Whether this key may be written. */
-    boolean contains(TreePath key);
+    boolean contains(Key key);
 
-    /** Whether any key below this directory may be written, existing or not. */
-    boolean containsAnyIn(TreePath directory);
+    /** Whether any key with this prefix may be written, existing or not. */
+    boolean containsAnyWith(Bytes prefix);
 }

@@ -1,8 +1,7 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,7 +12,7 @@ import java.util.Optional;
  * @param version the number of writes to the v3 key since its creation; 0 if unknown
  */
 public record KeyEntry(
-        TreePath key,
+        Key key,
         Optional<Bytes> value,
         Optional<Instant> expiration,
         Optional<Duration> ttl,
@@ -21,14 +20,14 @@ public record KeyEntry(
         long createRevision,
         long lease,
         long version)
-        implements KeyNode {
+        implements Stored {
 
     /** The value of the placeholder keys that e3w, a web UI for etcd, uses to represent directories. */
     public static final Bytes MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
 
     /** An entry without a lease. */
     public KeyEntry(
-            TreePath key,
+            Key key,
             Optional<Bytes> value,
             Optional<Instant> expiration,
             Optional<Duration> ttl,
@@ -38,7 +37,7 @@ public record KeyEntry(
     }
 
     /** Whether this is one of e3w's {@linkplain #MARKER placeholder keys}. */
-    public static boolean isMarker(KeyNode node) {
+    public static boolean isMarker(Versioned node) {
         return node.value().filter(MARKER::equals).isPresent();
     }
 
@@ -51,8 +50,7 @@ public record KeyEntry(
         return new Write.Delete(key, unchanged());
     }
 
-    @Override
-    public KeyEntry at(TreePath other) {
+    public KeyEntry at(Key other) {
         return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
 
 /**
  * A half-open range of v3 keys.
@@ -9,7 +9,7 @@ import io.e3fx.client.tree.TreePath;
  * @param end the first key after the range; empty if the range has no upper bound
  */
 public record KeyRange(Bytes from, Bytes end) {
-    public boolean contains(TreePath key) {
+    public boolean contains(Key key) {
         return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
     }
 

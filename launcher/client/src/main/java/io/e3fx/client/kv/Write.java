@@ -1,12 +1,12 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
 import java.util.OptionalLong;
 
 /** One operation of a transaction, with its guard. Immutable. */
 public sealed interface Write {
-    TreePath key();
+    Key key();
 
     /** The new value; empty if the operation has none. */
     default Bytes value() {
@@ -31,40 +31,44 @@ public sealed interface Write {
     }
 
     /** Creates or overwrites a key. */
-    static Put put(TreePath key, Bytes value, Ttl ttl) {
+    static Put put(Key key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.NONE);
     }
 
-    static Put create(TreePath key, Bytes value, Ttl ttl) {
+    static Put create(Key key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.ABSENT);
     }
 
-    static Put update(TreePath key, Bytes value, Ttl ttl) {
+    static Put update(Key key, Bytes value, Ttl ttl) {
         return new Put(key, value, ttl, Guard.PRESENT);
     }
 
-    static Delete delete(TreePath key) {
+    static Delete delete(Key key) {
         return new Delete(key, Guard.PRESENT);
     }
 
-    record Put(TreePath key, Bytes value, Ttl ttl, Guard guard) implements Write {}
+    record Put(Key key, Bytes value, Ttl ttl, Guard guard) implements Write {}
 
     /** Changes the TTL of an existing key and keeps its value. In v3, this is a put with {@code ignore_value}. */
-    record SetTtl(TreePath key, Ttl.Seconds ttl, Guard guard) implements Write {}
+    record SetTtl(Key key, Ttl.Seconds ttl, Guard guard) implements Write {}
 
     /** Creates a sequential key below {@code key}, named after the next revision. */
-    record Append(TreePath key, Bytes value, Ttl ttl) implements Write {}
+    record Append(Key key, Bytes value, Ttl ttl) implements Write {}
 
-    record Delete(TreePath key, Guard guard) implements Write {}
+    record Delete(Key key, Guard guard) implements Write {}
 
     /**
-     * Deletes a key and all keys with its {@linkplain TreePath#prefix prefix}.
+     * Deletes a key and all keys with a prefix.
      *
+     * @param prefix the key and one separator byte; empty, like the key, to delete everything
      * @param maxRevision nothing is deleted if any of the keys was written after this revision
      */
-    record DeletePrefix(TreePath key, OptionalLong maxRevision) implements Write {
-        public DeletePrefix(TreePath key) {
-            this(key, OptionalLong.empty());
+    record DeletePrefix(Key key, Bytes prefix, OptionalLong maxRevision) implements Write {
+        public DeletePrefix {
+            int size = key.bytes().isEmpty() ? 0 : key.bytes().size() + 1;
+            if (prefix.size() != size || !prefix.startsWith(key.bytes())) {
+                throw new IllegalArgumentException(prefix.quoted() + " is not the prefix below " + key);
+            }
         }
 
         @Override

@@ -2,9 +2,7 @@ package io.e3fx.client.kv;
 
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
 import java.util.Optional;
 
 /** The outcome of a write. Immutable. */
@@ -25,7 +23,7 @@ public sealed interface WriteOutcome {
         return this instanceof Rejected(var failure) && failure.is(EtcdException.Reason.LEASE_NOT_FOUND);
     }
 
-    record Applied(Event event) implements WriteOutcome {}
+    record Applied(WriteEvent event) implements WriteOutcome {}
 
     /** The write was certainly not applied. */
     record Rejected(EtcdException failure) implements WriteOutcome {}
@@ -35,7 +33,7 @@ public sealed interface WriteOutcome {
      *
      * @param current the entry that was found instead; absent if the key does not exist, and for a prefix delete
      */
-    record Conflict(TreePath key, Optional<KeyNode> current) implements WriteOutcome {}
+    record Conflict(Key key, Optional<Stored> current) implements WriteOutcome {}
 
     /** The write was sent, but no response arrived. It may have been applied, or may be applied later. */
     record Unknown(EtcdException failure) implements WriteOutcome {}

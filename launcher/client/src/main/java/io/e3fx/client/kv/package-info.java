@@ -1,4 +1,4 @@
-/** The key-value model: entries, range reads, guarded writes and watches. */
+/** The key-value model: entries, ranges and guarded writes. A key is identified by its bytes alone. */
 @NullMarked
 package io.e3fx.client.kv;
 

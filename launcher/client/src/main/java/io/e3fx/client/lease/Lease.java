@@ -1,6 +1,6 @@
 package io.e3fx.client.lease;
 
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param keyCount the number of attached keys
  * @param keys the first {@link #MAX_KEYS} attached keys, in order
  */
-public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<TreePath> keys) {
+public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
 
     /** The maximum number of attached keys that are listed. */
     public static final int MAX_KEYS = 1000;

@@ -2,9 +2,9 @@ package io.e3fx.client.lease;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
-import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public interface LeaseAccess {
     Optional<Lease> read(long id) throws EtcdException, InterruptedException;
 
     /** The lease of a key; absent when the key has none or does not exist. */
-    Optional<Lease> ofKey(TreePath key) throws EtcdException, InterruptedException;
+    Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException;
 
     /**
      * Grants a lease and returns its ID.

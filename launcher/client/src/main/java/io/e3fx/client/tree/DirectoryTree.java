@@ -1,6 +1,5 @@
 package io.e3fx.client.tree;
 
-import io.e3fx.client.kv.KeyEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +16,13 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
     }
 
     @Override
-    public List<KeyEntry> keys() {
-        return nodes(KeyEntry.class).toList();
+    public List<KeyRow> keys() {
+        return nodes(KeyRow.class).toList();
     }
 
     @Override
     public Stream<TreePath> prefixes() {
-        return Stream.concat(stored(this).map(DirectoryNode::key), Subtree.super.prefixes());
+        return Stream.concat(stored(this).map(DirectoryNode::path), Subtree.super.prefixes());
     }
 
     private <T> Stream<T> nodes(Class<T> type) {
@@ -40,12 +39,12 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
         List<? extends KeyNode> listing = subtree instanceof DirectoryTree stored ? stored.listing : subtree.keys();
         Map<TreePath, KeyNode> tree = new LinkedHashMap<>();
         for (KeyNode node : listing) {
-            for (TreePath ancestor : node.key().ancestors()) {
+            for (TreePath ancestor : node.path().ancestors()) {
                 if (ancestor.isAtOrBelow(top)) {
                     tree.computeIfAbsent(ancestor, DirectoryNode::new);
                 }
             }
-            tree.put(node.key(), node);
+            tree.put(node.path(), node);
         }
         return tree.isEmpty() && top.isRoot() ? List.of(new DirectoryNode(top)) : List.copyOf(tree.values());
     }

@@ -1,9 +1,11 @@
 package io.e3fx.client.tree;
 
+import io.e3fx.client.kv.EventType;
+import io.e3fx.client.kv.WriteEvent;
 import java.util.Optional;
 
 /**
- * A change, as returned by a write or delivered by a watch. Immutable.
+ * A change, at its place in the key tree. Immutable.
  *
  * @param label the store's word for the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
@@ -11,32 +13,35 @@ import java.util.Optional;
  * @param revision the event's position in the watch. It is the node's mod revision, except for a key that reappears in the
  *     tree because the directory of the same name is gone
  */
-public record Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
+public record Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
 
-    public Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode) {
+    public Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode) {
         this(type, label, node, prevNode, node.modRevision());
     }
 
-    /** The event types of the v3 API. */
-    public enum Type {
-        PUT,
-        DELETE
+    /** Places the effect of a write in the tree. The path must be that of the written key. */
+    public static Event of(TreePath path, WriteEvent written) {
+        return new Event(
+                written.type(),
+                written.label(),
+                KeyNode.of(path, written.node()),
+                written.prevNode().map(previous -> KeyNode.of(path, previous)));
     }
 
     public static Event create(KeyNode node) {
-        return new Event(Type.PUT, "create", node, Optional.empty());
+        return new Event(EventType.PUT, "create", node, Optional.empty());
     }
 
     public static Event put(KeyNode node, Optional<KeyNode> prevNode) {
-        return new Event(Type.PUT, "set", node, prevNode);
+        return new Event(EventType.PUT, "set", node, prevNode);
     }
 
     public static Event delete(KeyNode node, Optional<KeyNode> prevNode) {
-        return new Event(Type.DELETE, "delete", node, prevNode);
+        return new Event(EventType.DELETE, "delete", node, prevNode);
     }
 
     public boolean isDelete() {
-        return type == Type.DELETE;
+        return type == EventType.DELETE;
     }
 
     /**
@@ -58,5 +63,10 @@ public record Event(Type type, String label, KeyNode node, Optional<KeyNode> pre
 
     public Event at(long position) {
         return new Event(type, label, node, prevNode, position);
+    }
+
+    /** The inverse of {@link #of}. */
+    public WriteEvent flat() {
+        return new WriteEvent(type, label, node.stored(), prevNode.map(KeyNode::stored));
     }
 }

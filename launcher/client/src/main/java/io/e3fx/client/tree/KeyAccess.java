@@ -2,10 +2,12 @@ package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -60,7 +62,7 @@ public interface KeyAccess {
             throws EtcdException, InterruptedException;
 
     /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
-    List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException;
+    List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
     /** When a lease expires; absent if the user may not read it. */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
@@ -78,6 +80,9 @@ public interface KeyAccess {
     /** Returns the revision-based reads; empty if the store has no revisions or transactions (v2). */
     Optional<Revisions> revisions();
 
+    /** Returns the place of a key in this connection's tree: inside the directory of the same name, if one was listed or watched. Sends no request. */
+    TreePath locate(Key key);
+
     /**
      * Returns a view for background tasks, which retries each request for up to a minute or until the task is
      * cancelled.
@@ -85,11 +90,11 @@ public interface KeyAccess {
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
     /** Replaces the value if the key still has this mod revision. */
-    default WriteOutcome save(TreePath key, Bytes value, Ttl ttl, long modRevision) {
+    default WriteOutcome save(Key key, Bytes value, Ttl ttl, long modRevision) {
         return write(new Write.Put(key, value, ttl, Guard.modRevision(modRevision)));
     }
 
-    default WriteOutcome create(TreePath key, Bytes value, Ttl ttl) {
+    default WriteOutcome create(Key key, Bytes value, Ttl ttl) {
         return write(Write.create(key, value, ttl));
     }
 
@@ -97,7 +102,18 @@ public interface KeyAccess {
      * Recreates a deleted key and attaches it to its former lease. The key gets no TTL if the lease is 0 or no longer
      * exists.
      */
-    default WriteOutcome restore(TreePath key, Bytes value, long lease) {
+    default WriteOutcome restore(Key key, Bytes value, long lease) {
         return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
+    }
+
+    /** Reads the entries in the range of a delete, like {@link #subtree}. */
+    default List<KeyEntry> affectedBy(Write.DeletePrefix delete, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return subtree(TreePath.deletedBy(delete), bounds, progress).entries();
+    }
+
+    /** Like {@link #get}, for code that has no path. */
+    default Optional<Stored> current(Key key) throws EtcdException, InterruptedException {
+        return get(locate(key)).map(KeyNode::stored);
     }
 }

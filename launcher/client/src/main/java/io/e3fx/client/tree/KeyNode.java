@@ -1,63 +1,21 @@
 package io.e3fx.client.tree;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Ttl;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.Versioned;
 
-/**
- * A key or a directory, as it appears in the key tree, an event or a write outcome. Code that handles only keys uses
- * {@link KeyEntry}. Immutable.
- */
-public interface KeyNode {
+/** A key or a directory at its place in the key tree. Immutable. */
+public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode {
 
-    TreePath key();
+    /** Places an entry or a directory in the tree. The path must be that of its key. */
+    static KeyNode of(TreePath path, Stored stored) {
+        return stored instanceof DirectoryNode directory ? directory.at(path) : new KeyRow(path, (KeyEntry) stored);
+    }
 
-    /** Returns the value; empty for a directory, in a delete event, or if values were not requested. */
-    Optional<Bytes> value();
+    TreePath path();
 
-    /** Returns the time of expiry; empty if the node does not expire. */
-    Optional<Instant> expiration();
-
-    /**
-     * The remaining TTL at the time of the response, rounded up to seconds; absent if the node does not expire, or has
-     * expired but is not deleted yet.
-     */
-    Optional<Duration> ttl();
-
-    /** The revision of the last change, which v2 calls modifiedIndex. */
-    long modRevision();
-
-    /** The revision of the creation, which v2 calls createdIndex. */
-    long createRevision();
-
-    /** The v3 lease ID, or 0. A key with a lease expires even if its TTL was not read. */
-    long lease();
+    /** Returns this node as the flat model sees it. */
+    Stored stored();
 
     KeyNode at(TreePath other);
-
-    /** Whether the node has a lease or a TTL. */
-    default boolean expires() {
-        return lease() != 0 || expiration().isPresent();
-    }
-
-    /**
-     * Returns the remaining TTL, which is at least one second even if the key is about to expire. Empty if the key has
-     * no TTL or the TTL is unknown.
-     */
-    default Optional<Duration> remainingTtl() {
-        return ttl().filter(Duration::isPositive).or(() -> expiration().map(_ -> Duration.ofSeconds(1)));
-    }
-
-    /**
-     * Returns the {@link Ttl} for writing a key with the same lease or remaining TTL as this node. It is valid only in
-     * the same cluster.
-     */
-    default Ttl sameTtl() {
-        return lease() != 0
-                ? new Ttl.OnLease(lease())
-                : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
-    }
 }

@@ -1,7 +1,11 @@
 package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import java.util.List;
 
 /** The reads that need a store with revisions and transactions. All methods block. Thread-safe. */
@@ -9,10 +13,10 @@ public interface Revisions {
     /** The keys that one revision changed. */
     sealed interface Changes {
         /** All changes, with previous values and leases. */
-        record Complete(List<Event> events) implements Changes {}
+        record Complete(List<WriteEvent> events) implements Changes {}
 
         /** The changes exceed the bounds or could not be read; only the first key or range is known. */
-        record Incomplete(Event.Type type, TreePath key, boolean isTooLarge) implements Changes {}
+        record Incomplete(EventType type, Key key, boolean isTooLarge) implements Changes {}
     }
 
     /** The ranges that the user may not read, in order. */
@@ -22,10 +26,10 @@ public interface Revisions {
     boolean hasLease(long lease) throws EtcdException, InterruptedException;
 
     /** Counts the readable keys at and below a path without reading them. */
-    long count(TreePath path) throws EtcdException, InterruptedException;
+    long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException;
 
     /** The keys that a prefix delete removed at this revision; incomplete if the thread is interrupted. */
-    Changes deletedBy(TreePath path, long revision, Subtree.Bounds bounds);
+    Changes deletedBy(Write.DeletePrefix delete, long revision, Subtree.Bounds bounds);
 
     /** The keys that a request of the JSON gateway changed at this revision; incomplete if the thread is interrupted. */
     Changes changedBy(String path, String json, long revision, Subtree.Bounds bounds);

@@ -42,10 +42,10 @@ public record Scan(List<TreePath> paths, Mode mode, boolean wantsValues, Bytes a
          * Receives a key. In v3, keys arrive in order, except that a key such as {@code /a} may follow longer keys that
          * start with it. The scan must see those keys to know whether {@code /a} is also a directory.
          */
-        void entry(KeyEntry entry) throws EtcdException;
+        void entry(KeyRow entry) throws EtcdException;
 
         /** Whether to read the TTL of this entry, which may cost one request per lease. */
-        default boolean wantsTtl(KeyEntry entry) {
+        default boolean wantsTtl(KeyRow entry) {
             return true;
         }
 

@@ -3,6 +3,7 @@ package io.e3fx.client.tree;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Versioned;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,18 +33,23 @@ public interface Subtree {
         }
     }
 
-    record Flat(List<KeyEntry> keys, List<KeyRange> unreadable) implements Subtree {
+    record Flat(List<KeyRow> keys, List<KeyRange> unreadable) implements Subtree {
         public Flat {
             keys = List.copyOf(keys);
             unreadable = List.copyOf(unreadable);
         }
     }
 
-    static Subtree of(List<KeyEntry> keys) {
+    static Subtree of(List<KeyRow> keys) {
         return new Flat(keys, List.of());
     }
 
-    List<KeyEntry> keys();
+    List<KeyRow> keys();
+
+    /** Returns the keys without their paths. */
+    default List<KeyEntry> entries() {
+        return keys().stream().map(KeyRow::entry).toList();
+    }
 
     /** The ranges that the user may not read, which may contain more keys. */
     default List<KeyRange> unreadable() {
@@ -57,7 +63,7 @@ public interface Subtree {
 
     /** Returns the prefixes in any order, with duplicates. */
     default Stream<TreePath> prefixes() {
-        return keys().stream().flatMap(key -> key.key().ancestors().stream());
+        return keys().stream().flatMap(key -> key.path().ancestors().stream());
     }
 
     /** Counts the distinct prefixes at and below the path that was read. */
@@ -76,7 +82,7 @@ public interface Subtree {
     }
 
     /** Returns the size of the node's value; 0 if it has none. */
-    static long valueBytes(KeyNode node) {
+    static long valueBytes(Versioned node) {
         return node.value().map(value -> (long) value.size()).orElse(0L);
     }
 }

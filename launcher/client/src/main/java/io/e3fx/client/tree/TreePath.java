@@ -1,11 +1,15 @@
 package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
- * The bytes of an etcd key, and its place in the tree of prefixes. A directory is named like a key: {@code /a} holds
+ * A place in the tree of prefixes. One {@link Key} can have several paths.
+ * A directory is named like a key: {@code /a} holds
  * the keys that begin with {@code /a/}. The root holds all keys, with or without a leading separator. Immutable.
  *
  * @param bytes the exact key; empty for the root, since no key is empty
@@ -56,6 +60,25 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
         }
         boolean isOpen = text.length() > 1 && text.charAt(text.length() - 1) == separator;
         return of(Bytes.parse(isOpen ? text.substring(0, text.length() - 1) : text), separator);
+    }
+
+    /** Returns the directory that the write deletes; the inverse of {@link #deleteAll}. */
+    public static TreePath deletedBy(Write.DeletePrefix delete) {
+        byte[] prefix = delete.prefix().toArray();
+        return prefix.length == 0 ? ROOT : of(delete.key().bytes(), (char) prefix[prefix.length - 1]);
+    }
+
+    public Key key() {
+        return new Key(bytes);
+    }
+
+    /** Returns the write that deletes all keys in this directory, including its own key. */
+    public Write.DeletePrefix deleteAll(OptionalLong maxRevision) {
+        return new Write.DeletePrefix(key(), prefix(), maxRevision);
+    }
+
+    public Write.DeletePrefix deleteAll() {
+        return deleteAll(OptionalLong.empty());
     }
 
     public boolean isRoot() {
@@ -192,10 +215,6 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
     /** The whole key for display, quoted if it could be mistaken for another one. */
     @Override
     public String toString() {
-        String text = bytes.toString();
-        if (isRoot()) {
-            return ROOT_TEXT;
-        }
-        return text.equals(ROOT_TEXT) || name().isEmpty() ? bytes.quoted() : text;
+        return key().toString(separator);
     }
 }

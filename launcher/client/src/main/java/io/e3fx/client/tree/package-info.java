@@ -1,4 +1,5 @@
-/** Directories, for code that draws a tree and for the v2 adapter. The model in {@code kv} does not know them. */
+/** Paths, directories, and the reads and watches that address them.
+ * The model in {@code kv} does not know them. */
 @NullMarked
 package io.e3fx.client.tree;
 

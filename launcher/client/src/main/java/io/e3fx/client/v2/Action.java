@@ -1,6 +1,6 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.tree.Event;
+import io.e3fx.client.kv.EventType;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -26,10 +26,10 @@ public enum Action {
         return wireName;
     }
 
-    Event.Type type() {
+    EventType type() {
         return switch (this) {
-            case DELETE, COMPARE_AND_DELETE, EXPIRE -> Event.Type.DELETE;
-            case GET, SET, CREATE, UPDATE, COMPARE_AND_SWAP -> Event.Type.PUT;
+            case DELETE, COMPARE_AND_DELETE, EXPIRE -> EventType.DELETE;
+            case GET, SET, CREATE, UPDATE, COMPARE_AND_SWAP -> EventType.PUT;
         };
     }
 

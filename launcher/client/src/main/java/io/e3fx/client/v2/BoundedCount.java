@@ -3,8 +3,8 @@ package io.e3fx.client.v2;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
@@ -65,14 +65,14 @@ final class BoundedCount implements Listing {
 
     @Override
     public void child(KeyNode child) {
-        if (child instanceof KeyEntry) {
+        if (child instanceof KeyRow) {
             if (keys == MAX_KEYS) {
                 throw new LimitReached();
             }
             keys++;
         } else if (directories < MAX_DIRECTORIES) {
             directories++;
-            unread.add(child.key());
+            unread.add(child.path());
         } else {
             isComplete = false;
         }

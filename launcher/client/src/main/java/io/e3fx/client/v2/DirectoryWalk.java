@@ -3,12 +3,12 @@ package io.e3fx.client.v2;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
@@ -77,21 +77,21 @@ public final class DirectoryWalk {
         }
         if (node.isEmpty()) {
             if (isTop && !isBelow) {
-                throw RejectedException.notFound(path);
+                throw RejectedException.notFound(path.key());
             }
             response.begin();
         } else if (node.get() instanceof DirectoryNode directory) {
             hasListed = true;
-            if (isTop && !isBelow && directory.key().equals(path)) {
+            if (isTop && !isBelow && directory.path().equals(path)) {
                 forDirectories(sink).directory(directory);
             }
             if (response.isEmpty || directory.expires()) {
                 forDirectories(sink)
                         .omitted(
-                                directory.key(),
+                                directory.path(),
                                 response.isEmpty ? TreeSink.Omission.EMPTY_DIRECTORY : TreeSink.Omission.DIRECTORY_TTL);
             }
-        } else if (!isBelow && node.get() instanceof KeyEntry entry) {
+        } else if (!isBelow && node.get() instanceof KeyRow entry) {
             sink.entry(entry);
         }
         return isBelow ? response.directories.reversed() : response.directories;
@@ -152,10 +152,10 @@ public final class DirectoryWalk {
         public void child(KeyNode child) {
             isEmpty = false;
             try {
-                if (child instanceof KeyEntry entry) {
+                if (child instanceof KeyRow entry) {
                     sink.entry(entry);
                 } else if (child instanceof DirectoryNode directory) {
-                    directories.add(directory.key());
+                    directories.add(directory.path());
                     forDirectories(sink).directory(directory);
                 }
             } catch (EtcdException failure) {

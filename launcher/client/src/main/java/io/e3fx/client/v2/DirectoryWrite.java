@@ -1,11 +1,11 @@
 package io.e3fx.client.v2;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.TreePath;
 
 /** A write of a v2 directory. */
 public sealed interface DirectoryWrite extends Write.Extension {
@@ -35,14 +35,14 @@ public sealed interface DirectoryWrite extends Write.Extension {
         return this instanceof Delete;
     }
 
-    record Create(TreePath key, Ttl ttl) implements DirectoryWrite {}
+    record Create(Key key, Ttl ttl) implements DirectoryWrite {}
 
     /** Creates a directory, replacing a key of that name. */
-    record Set(TreePath key, Ttl ttl) implements DirectoryWrite {}
+    record Set(Key key, Ttl ttl) implements DirectoryWrite {}
 
     /** Sets or removes the TTL of a directory. */
-    record Update(TreePath key, Ttl ttl) implements DirectoryWrite {}
+    record Update(Key key, Ttl ttl) implements DirectoryWrite {}
 
     /** Deletes an empty directory. Hidden keys count as contents. */
-    record Delete(TreePath key) implements DirectoryWrite {}
+    record Delete(Key key) implements DirectoryWrite {}
 }

@@ -77,7 +77,7 @@ final class SingleWrites {
     private void send(Step step) {
         Write write = step.write();
         boolean isSkipped = failedGroups.contains(step.groupIndex())
-                || (write instanceof DirectoryWrite.Delete && occupied.contains(write.key()));
+                || (write instanceof DirectoryWrite.Delete && occupied.contains(V2Names.path(write.key())));
         if (!isSkipped) {
             listener.beforeWrite(write);
             WriteOutcome result = keys.write(write);
@@ -88,7 +88,7 @@ final class SingleWrites {
         }
         failedGroups.add(step.groupIndex());
         if ((write instanceof Write.Delete && write.isGuarded()) || write instanceof DirectoryWrite.Delete) {
-            occupied.addAll(write.key().ancestors());
+            occupied.addAll(V2Names.path(write.key()).ancestors());
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.Subtree.Bounds;
@@ -32,14 +32,14 @@ final class SubtreeCollector implements TreeSink {
     }
 
     @Override
-    public void entry(KeyEntry entry) throws TooLargeException {
+    public void entry(KeyRow entry) throws TooLargeException {
         add(entry);
     }
 
     @Override
     public void directory(DirectoryNode directory) throws TooLargeException {
         add(directory);
-        if (directory.key().equals(top)) {
+        if (directory.path().equals(top)) {
             nodes.addFirst(nodes.removeLast());
         }
     }
@@ -73,7 +73,7 @@ final class SubtreeCollector implements TreeSink {
     /** Leaves out the directories that were deleted during the read. */
     List<KeyNode> existing() {
         return nodes.stream()
-                .filter(node -> node instanceof KeyEntry || !deleted.contains(node.key()))
+                .filter(node -> node instanceof KeyRow || !deleted.contains(node.path()))
                 .toList();
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
@@ -90,13 +91,18 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> keys) {
+    public List<KeyEntry> readAll(List<Key> keys) {
         return List.of();
     }
 
     @Override
     public Optional<Instant> leaseExpiration(long lease) {
         return Optional.empty();
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return V2Names.path(key);
     }
 
     @Override
@@ -111,10 +117,11 @@ final class V2Keys implements KeyAccess {
         boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
         try {
             return new WriteOutcome.Applied(retries.write(
-                    () -> send(write).value().event(),
-                    _ -> true,
-                    () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
-                    isRepeatable));
+                            () -> send(write).value().event(),
+                            _ -> true,
+                            () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
+                            isRepeatable)
+                    .flat());
         } catch (RejectedException rejected) {
             return conflict(write.key(), rejected.error()).orElseGet(() -> new WriteOutcome.Rejected(rejected));
         } catch (EtcdException failure) {
@@ -172,16 +179,19 @@ final class V2Keys implements KeyAccess {
      * Converts a failed guard to a conflict. Returns empty for any other error, or if the conflicting entry cannot be
      * read.
      */
-    private Optional<WriteOutcome> conflict(TreePath key, EtcdError error) {
+    private Optional<WriteOutcome> conflict(Key key, EtcdError error) {
         try {
             if (isMissing(error)) {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
             }
             if (ErrorCode.of(error) == ErrorCode.COMPARE_FAILED) {
-                return Optional.of(new WriteOutcome.Conflict(key, get(key)));
+                return Optional.of(
+                        new WriteOutcome.Conflict(key, get(locate(key)).map(KeyNode::stored)));
             }
             if (ErrorCode.of(error) == ErrorCode.KEY_EXISTS) {
-                return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
+                return get(locate(key))
+                        .map(KeyNode::stored)
+                        .map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
             // The entry could not be read, so the caller reports the write's original error.
@@ -206,7 +216,7 @@ final class V2Keys implements KeyAccess {
         List<Event> events = new ArrayList<>();
         PastEvents.replay(
                 client.via(newest.endpoint()),
-                Watch.key(write.key()).from(since),
+                Watch.key(locate(write.key())).from(since),
                 newest.etcdIndex().orElse(0),
                 events::add);
         return events.stream().filter(event -> mayHaveCaused(write, event)).findFirst();
@@ -215,7 +225,7 @@ final class V2Keys implements KeyAccess {
     /** Whether the event matches the write. An identical write by another client also matches. */
     private static boolean mayHaveCaused(Write write, Event event) {
         KeyNode node = event.node();
-        if (!node.key().equals(write.key()) || event.isDelete() != write.isDelete()) {
+        if (!node.path().key().equals(write.key()) || event.isDelete() != write.isDelete()) {
             return false;
         }
         return switch (write) {

@@ -1,6 +1,7 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
 
 /** The v2 API's rules for names. */
@@ -27,5 +28,10 @@ public final class V2Names {
     /** Whether the key or a directory above it is hidden. */
     public static boolean isInHidden(TreePath key) {
         return isHidden(key) || key.ancestors().stream().anyMatch(V2Names::isHidden);
+    }
+
+    /** Returns the only path of a v2 key: v2 has one separator and no own keys. */
+    public static TreePath path(Key key) {
+        return TreePath.of(key.bytes(), TreePath.SLASH);
     }
 }

@@ -1,9 +1,9 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +33,6 @@ public record V2Node(
     public KeyNode entry() {
         return isDirectory
                 ? new DirectoryNode(key, expiration, ttl, modRevision, createRevision)
-                : new KeyEntry(key, value, expiration, ttl, modRevision, createRevision);
+                : new KeyRow(key, value, expiration, ttl, modRevision, createRevision);
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
@@ -107,7 +107,7 @@ final class MutationRun {
                 pending.add(index);
             } else {
                 String message = "a v3 transaction does not support this write of "
-                        + writes(index).getFirst().key();
+                        + writes(index).getFirst().key().toString(calls.separator());
                 report(List.of(failed(
                         index,
                         GrpcErrors.rejectedWithMessage(
@@ -135,7 +135,7 @@ final class MutationRun {
     private List<Integer> nextBatch() {
         List<Integer> batch = new ArrayList<>();
         List<Step> failed = new ArrayList<>();
-        Set<Bytes> keys = new HashSet<>();
+        Set<Key> keys = new HashSet<>();
         long ops = 0;
         long bytes = 0;
         long grants = 0;
@@ -155,7 +155,7 @@ final class MutationRun {
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes
                     && grants <= DEFAULT_MAX_TXN_OPS
-                    && writes.stream().allMatch(write -> keys.add(write.key().bytes()));
+                    && writes.stream().allMatch(write -> keys.add(write.key()));
             if (!fits && !batch.isEmpty()) {
                 break;
             }
@@ -246,12 +246,12 @@ final class MutationRun {
         }
     }
 
-    private static Optional<WriteOutcome> outcome(TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
+    private Optional<WriteOutcome> outcome(TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
         Write write = part.write();
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
                     ? Optional.of(
-                            new WriteOutcome.Conflict(write.key(), found.map(pair -> TreeNodes.of(write.key(), pair))))
+                            new WriteOutcome.Conflict(write.key(), found.map(pair -> TreeNodes.stored(calls, pair))))
                     : Optional.empty();
         }
         return Optional.of(
@@ -314,7 +314,7 @@ final class MutationRun {
      * cover the key "/a", so that key is included only if it exists.
      */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
-        if (!(write instanceof Write.DeletePrefix) || write.key().isRoot()) {
+        if (!(write instanceof Write.DeletePrefix) || write.key().equals(Key.EMPTY)) {
             return false;
         }
         ByteRange own = ByteRange.only(Pairs.bytes(write.key().bytes()));

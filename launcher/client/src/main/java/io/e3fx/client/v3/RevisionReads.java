@@ -3,14 +3,16 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.tree.Event;
+import io.e3fx.client.kv.EventType;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.tree.Revisions.Changes;
 import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -77,15 +79,16 @@ final class RevisionReads {
         return responses;
     }
 
-    Changes deletedBy(TreePath directory) throws InterruptedException {
+    Changes deletedBy(Write.DeletePrefix delete) throws InterruptedException {
         try {
-            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(directory.prefix()))));
-            if (!directory.isRoot()) {
-                ranges.addAll(retries.repeat(() -> calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))));
+            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(delete.prefix()))));
+            if (!delete.key().equals(Key.EMPTY)) {
+                ranges.addAll(retries.repeat(() ->
+                        calls.readableOf(ByteRange.only(Pairs.bytes(delete.key().bytes())))));
             }
             return changes(ranges);
         } catch (EtcdException failure) {
-            return new Changes.Incomplete(Event.Type.DELETE, directory, failure instanceof TooLargeException);
+            return new Changes.Incomplete(EventType.DELETE, delete.key(), failure instanceof TooLargeException);
         }
     }
 
@@ -100,8 +103,8 @@ final class RevisionReads {
             return new Changes.Complete(List.of());
         }
         List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
-        Event.Type type = writes.getFirst().hasRequestPut() ? Event.Type.PUT : Event.Type.DELETE;
-        TreePath first = calls.path(ranges.getFirst().from());
+        EventType type = writes.getFirst().hasRequestPut() ? EventType.PUT : EventType.DELETE;
+        Key first = Pairs.key(ranges.getFirst().from());
         try {
             return changes(ranges);
         } catch (EtcdException failure) {
@@ -115,12 +118,12 @@ final class RevisionReads {
         TreeSet<ByteString> keys = new TreeSet<>(ByteRange.ORDER);
         keys.addAll(before.keySet());
         keys.addAll(after.keySet());
-        List<Event> events = new ArrayList<>();
+        List<WriteEvent> events = new ArrayList<>();
         for (ByteString key : keys) {
             Optional<KeyValue> was = Optional.ofNullable(before.get(key));
             Optional<KeyValue> is = Optional.ofNullable(after.get(key));
             if (!was.equals(is)) {
-                events.add(Pairs.event(calls.path(key), was, is, revision));
+                events.add(Pairs.event(Pairs.key(key), was, is, revision));
             }
         }
         return new Changes.Complete(events);

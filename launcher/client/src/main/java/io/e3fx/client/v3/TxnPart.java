@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.Event;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.Compare;
@@ -107,7 +107,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     }
 
     /** Returns the event, without TTLs, that this part causes if applied at the given revision. */
-    Event event(Optional<KeyValue> before, long revision) {
+    WriteEvent event(Optional<KeyValue> before, long revision) {
         return isTree()
                 ? Pairs.event(write.key(), Optional.empty(), Optional.empty(), revision)
                 : Pairs.event(write.key(), before, after(before, revision), revision);
@@ -135,7 +135,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     }
 
     private static TxnPart deleteTree(Write.DeletePrefix write, boolean withOwnKey) {
-        ByteRange below = ByteRange.below(Pairs.bytes(write.key().prefix()));
+        ByteRange below = ByteRange.below(Pairs.bytes(write.prefix()));
         List<DeleteRangeRequest.Builder> ranges = new ArrayList<>();
         ranges.add(DeleteRangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
         if (withOwnKey) {

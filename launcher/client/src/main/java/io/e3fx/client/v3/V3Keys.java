@@ -3,18 +3,22 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Scan;
@@ -32,6 +36,7 @@ import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.tree.ChangeStream;
 import io.e3fx.client.v3.tree.DirectoryRead;
 import io.e3fx.client.v3.tree.PathRead;
+import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -95,7 +100,8 @@ final class V3Keys implements KeyAccess, Revisions {
                     new RangeReader(calls, 0).read(RangeRequest.newBuilder().setKey(name));
             return found.getKvsCount() == 0
                     ? Optional.empty()
-                    : Optional.of(new KeyExpirations(calls).withTtl(Pairs.withValue(key, found.getKvs(0))));
+                    : Optional.of(new KeyRow(
+                            key, new KeyExpirations(calls).withTtl(Pairs.withValue(key.key(), found.getKvs(0)))));
         });
     }
 
@@ -116,11 +122,12 @@ final class V3Keys implements KeyAccess, Revisions {
             ranges.pin();
         }
         for (TreePath path : scan.paths()) {
+            PathRead read = new PathRead(calls, ranges, path, scan.wantsValues(), sink);
             switch (scan.mode()) {
-                case SUBTREE, ONE_REVISION -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).subtree();
-                case BELOW -> new PathRead(calls, ranges, path, scan.wantsValues(), sink).below();
-                case PREFIX_IN_SMALL_PAGES -> ranges.prefix(path.bytes(), Paging.SMALL, scan, sink);
-                case NAMES -> ranges.prefix(path.bytes(), Paging.NAMES, scan, sink);
+                case SUBTREE, ONE_REVISION -> read.subtree();
+                case BELOW -> read.below();
+                case PREFIX_IN_SMALL_PAGES -> read.prefix(Paging.SMALL, scan.after());
+                case NAMES -> read.prefix(Paging.NAMES, scan.after());
             }
         }
         return ranges.coverage();
@@ -129,12 +136,12 @@ final class V3Keys implements KeyAccess, Revisions {
     @Override
     public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        List<KeyEntry> entries = new ArrayList<>();
+        List<KeyRow> entries = new ArrayList<>();
         Scan.Coverage coverage = scan(Scan.subtree(path), new Scan.Sink() {
             private long valueBytes;
 
             @Override
-            public void entry(KeyEntry entry) throws TooLargeException {
+            public void entry(KeyRow entry) throws TooLargeException {
                 entries.add(entry);
                 valueBytes += Subtree.valueBytes(entry);
                 bounds.check(entries.size(), valueBytes);
@@ -167,13 +174,13 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         return retries.read(() -> readAllOnce(keys));
     }
 
-    private List<KeyEntry> readAllOnce(List<TreePath> keys) throws EtcdException, InterruptedException {
-        List<TreePath> readable = new ArrayList<>();
-        for (TreePath key : keys) {
+    private List<KeyEntry> readAllOnce(List<Key> keys) throws EtcdException, InterruptedException {
+        List<Key> readable = new ArrayList<>();
+        for (Key key : keys) {
             if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
                 readable.add(key);
             }
@@ -202,6 +209,11 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
+    public TreePath locate(Key key) {
+        return TreeNodes.locate(TreePath.of(key.bytes(), calls.separator()), directories, top);
+    }
+
+    @Override
     public Optional<Revisions> revisions() {
         return Optional.of(this);
     }
@@ -217,17 +229,18 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public long count(TreePath path) throws EtcdException, InterruptedException {
+    public long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException {
+        TreePath path = TreePath.deletedBy(delete);
         return retries.read(() -> client.count(path).value().keys()
-                + (path.isRoot() ? 0 : readAllOnce(List.of(path)).size()));
+                + (path.isRoot() ? 0 : readAllOnce(List.of(path.key())).size()));
     }
 
     @Override
-    public Changes deletedBy(TreePath path, long revision, Subtree.Bounds bounds) {
+    public Changes deletedBy(Write.DeletePrefix delete, long revision, Subtree.Bounds bounds) {
         try {
-            return readsAt(revision, bounds).deletedBy(path);
+            return readsAt(revision, bounds).deletedBy(delete);
         } catch (InterruptedException _) {
-            return interrupted(path);
+            return interrupted(delete.key());
         }
     }
 
@@ -236,7 +249,7 @@ final class V3Keys implements KeyAccess, Revisions {
         try {
             return readsAt(revision, bounds).changedBy(RawRequest.parse("POST", path, Optional.of(json)));
         } catch (InterruptedException _) {
-            return interrupted(TreePath.ROOT);
+            return interrupted(Key.EMPTY);
         }
     }
 
@@ -244,9 +257,9 @@ final class V3Keys implements KeyAccess, Revisions {
         return new RevisionReads(calls, revision, bounds, retries);
     }
 
-    private static Changes interrupted(TreePath key) {
+    private static Changes interrupted(Key key) {
         Thread.currentThread().interrupt();
-        return new Changes.Incomplete(Event.Type.DELETE, key, false);
+        return new Changes.Incomplete(EventType.DELETE, key, false);
     }
 
     @Override
@@ -263,7 +276,7 @@ final class V3Keys implements KeyAccess, Revisions {
             List<Mutation.Step> steps = new ArrayList<>();
             apply(Mutation.of(write), 1, () -> false, steps::addAll);
             WriteOutcome outcome = steps.getFirst().outcome();
-            return outcome instanceof WriteOutcome.Applied(Event event)
+            return outcome instanceof WriteOutcome.Applied(WriteEvent event)
                     ? new WriteOutcome.Applied(withTtls(write, event))
                     : outcome;
         } catch (EtcdException failure) {
@@ -277,7 +290,7 @@ final class V3Keys implements KeyAccess, Revisions {
     private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
         while (true) {
             long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-            TreePath key = calls.path(Pairs.bytes(write.key().prefix())
+            Key key = Pairs.key(Pairs.bytes(locate(write.key()).prefix())
                     .concat(ByteString.copyFromUtf8(String.format(Locale.ROOT, "%020d", next))));
             WriteOutcome outcome = write(Write.create(key, write.value(), write.ttl()));
             if (!(outcome instanceof WriteOutcome.Conflict)) {
@@ -290,20 +303,20 @@ final class V3Keys implements KeyAccess, Revisions {
      * Adds TTLs to the event of a single write, because the editor displays them. Mutations skip this, since it would
      * cost one request per lease.
      */
-    private Event withTtls(Write write, Event event) throws InterruptedException {
+    private WriteEvent withTtls(Write write, WriteEvent event) throws InterruptedException {
 
         long grantedSeconds = MutationLeases.grantedSeconds(write);
         KeyExpirations expirations = new KeyExpirations(calls);
-        KeyNode node = grantedSeconds > 0 && event.node() instanceof KeyEntry written
+        Stored node = grantedSeconds > 0 && event.node() instanceof KeyEntry written
                 ? expirations.withTtl(written, Optional.of(Duration.ofSeconds(grantedSeconds)))
                 : withTtl(event.node(), expirations);
-        Optional<KeyNode> previous = event.prevNode().isPresent()
+        Optional<Stored> previous = event.prevNode().isPresent()
                 ? Optional.of(withTtl(event.prevNode().get(), expirations))
                 : Optional.empty();
-        return event.withNodes(node, previous);
+        return new WriteEvent(event.type(), event.label(), node, previous);
     }
 
-    private static KeyNode withTtl(KeyNode node, KeyExpirations expirations) throws InterruptedException {
+    private static Stored withTtl(Stored node, KeyExpirations expirations) throws InterruptedException {
         try {
             return node instanceof KeyEntry entry ? expirations.withTtl(entry) : node;
         } catch (EtcdException _) {

@@ -2,10 +2,10 @@ package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
@@ -61,12 +61,12 @@ final class V3LeaseAccess implements LeaseAccess {
                 response.getKeysList().stream()
                         .sorted(ByteString.unsignedLexicographicalComparator())
                         .limit(Lease.MAX_KEYS)
-                        .map(calls::path)
+                        .map(Pairs::key)
                         .toList()));
     }
 
     @Override
-    public Optional<Lease> ofKey(TreePath key) throws EtcdException, InterruptedException {
+    public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
         // Do not set keys_only: since 3.7, etcd omits the lease from such responses.
         long id = calls
                 .call(

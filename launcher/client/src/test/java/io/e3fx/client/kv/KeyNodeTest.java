@@ -3,6 +3,7 @@ package io.e3fx.client.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ class KeyNodeTest {
     @NullSource
     @ValueSource(longs = {1, 0, -2})
     void reportsOneSecondTtlJustBeforeExpiry(@Nullable Long ttlSeconds) {
-        KeyEntry node = new KeyEntry(
+        KeyRow node = new KeyRow(
                 TreePath.of("/a"),
                 Optional.of(Bytes.of("v")),
                 Optional.of(Instant.EPOCH),

@@ -1,11 +1,15 @@
 package io.e3fx.client.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Write;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -121,5 +125,30 @@ class TreePathTest {
         assertThat(TreePath.of("/a/b").moved(source, TreePath.ROOT)).isEqualTo(TreePath.of("/b"));
         assertThat(TreePath.of("foo").moved(TreePath.ROOT, source)).isEqualTo(TreePath.of("/a/foo"));
         assertThat(TreePath.of("foo").moved(TreePath.ROOT, TreePath.ROOT)).isEqualTo(TreePath.of("foo"));
+    }
+
+    @Test
+    void allPathsOfAKeyHaveEqualKeys() {
+        TreePath path = TreePath.of("/a:b");
+        assertThat(List.of(path, path.own(), TreePath.of(path.bytes(), ':')))
+                .doesNotHaveDuplicates()
+                .extracting(TreePath::key)
+                .containsOnly(Key.of("/a:b"));
+    }
+
+    @Test
+    void prefixDeleteKeepsTheSeparator() {
+        TreePath directory = TreePath.of(Bytes.of("a/"), ':');
+        assertThat(directory.deleteAll().prefix()).isEqualTo(Bytes.of("a/:"));
+        assertThat(TreePath.deletedBy(directory.deleteAll())).isEqualTo(directory);
+        assertThat(TreePath.deletedBy(TreePath.ROOT.deleteAll())).isEqualTo(TreePath.ROOT);
+    }
+
+    @Test
+    void prefixDeleteRejectsAWiderOrUnrelatedPrefix() {
+        for (String prefix : List.of("", "/a", "/b/")) {
+            assertThatThrownBy(() -> new Write.DeletePrefix(Key.of("/a"), Bytes.of(prefix), OptionalLong.empty()))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
     }
 }

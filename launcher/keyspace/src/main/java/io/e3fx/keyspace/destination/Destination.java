@@ -3,9 +3,9 @@ package io.e3fx.keyspace.destination;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
@@ -25,7 +25,7 @@ public interface Destination {
             List<PlanItem<KeyEntry>> sent,
             List<PlanItem<KeyEntry>> skipped,
             boolean isMove,
-            Function<KeyNode, Optional<Ttl>> ttl) {}
+            Function<Stored, Optional<Ttl>> ttl) {}
 
     /** The writes of one item. */
     record Step(PlanItem<?> item, Mutation.Group group) {}
@@ -36,10 +36,10 @@ public interface Destination {
     /**
      * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.
      */
-    int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException;
+    int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /** Returns why a write was not applied; empty if the write is no longer needed. */
-    default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+    default Optional<TaskFailure> failure(Mutation.Step failed, Optional<Stored> wanted) {
         return Optional.of(MutationTask.failure(failed, wanted));
     }
 }

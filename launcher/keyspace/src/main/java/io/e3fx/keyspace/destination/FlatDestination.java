@@ -1,16 +1,16 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.HashMap;
@@ -34,12 +34,12 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
         List<PlanItem<KeyEntry>> wanted =
                 sources.stream().flatMap(PlanSource::puts).toList();
-        List<TreePath> targets = wanted.stream().map(PlanItem::target).toList();
-        Map<Bytes, KeyEntry> existing = new HashMap<>();
+        List<Key> targets = wanted.stream().map(PlanItem::target).toList();
+        Map<Key, KeyEntry> existing = new HashMap<>();
         long bytes = 0;
         for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
             for (KeyEntry node : keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)))) {
-                existing.put(node.key().bytes(), node);
+                existing.put(node.key(), node);
                 bytes += Subtree.valueBytes(node);
             }
             if (bytes > MAX_EXISTING_BYTES) {
@@ -52,7 +52,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
         List<PlanItem<KeyEntry>> puts = wanted.stream()
                 .map(item -> unreadable.stream().anyMatch(range -> range.contains(item.target()))
                         ? item.blocked(Blocked.Reason.UNREADABLE)
-                        : Optional.ofNullable(existing.get(item.target().bytes()))
+                        : Optional.ofNullable(existing.get(item.target()))
                                 .map(item::takenBy)
                                 .orElse(item))
                 .toList();
@@ -60,12 +60,13 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     }
 
     @Override
-    public int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException {
-        return Math.toIntExact(revisions.count(path));
+    public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
+        return Math.toIntExact(revisions.count(delete));
     }
 
-    public static TaskFailure ttlUnsupported(TreePath directory) {
-        String message = "the v3 API supports a TTL only on keys, not on the directory " + directory;
+    public static TaskFailure ttlUnsupported(Key directory, char separator) {
+        String message =
+                "the v3 API supports a TTL only on keys, not on the directory " + directory.toString(separator);
         return new TaskFailure.Failed(
                 directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
     }

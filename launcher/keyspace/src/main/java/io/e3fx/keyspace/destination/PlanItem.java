@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.destination;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +14,8 @@ import java.util.Set;
  * @param existing the conflicting key at the target, if any
  * @param blocker why the item is blocked, if it is
  */
-public record PlanItem<S extends KeyNode>(
-        S source, TreePath target, TargetState place, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
+public record PlanItem<S extends Stored>(
+        S source, Key target, TargetState place, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
     public enum TargetState {
         /** The target does not exist. */
         FREE,
@@ -29,12 +29,12 @@ public record PlanItem<S extends KeyNode>(
         BLOCKED
     }
 
-    public PlanItem(S source, TreePath target, TargetState place) {
+    public PlanItem(S source, Key target, TargetState place) {
         this(source, target, place, Optional.empty(), Optional.empty());
     }
 
     /** Returns the items that have one of the targets and are not blocked. */
-    public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<TreePath> targets) {
+    public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
         return items.stream()
                 .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
                 .toList();
@@ -48,7 +48,7 @@ public record PlanItem<S extends KeyNode>(
         return blocked(reason, target);
     }
 
-    public PlanItem<S> blocked(Blocked.Reason reason, TreePath cause) {
+    public PlanItem<S> blocked(Blocked.Reason reason, Key cause) {
         return new PlanItem<>(
                 source, target, TargetState.BLOCKED, Optional.empty(), Optional.of(new Blocked(target, reason, cause)));
     }

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.destination;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.Destination.Puts;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -38,7 +38,7 @@ public interface Targets {
     }
 
     /** Keeps the puts of these keys that are not blocked, and the items that they need. */
-    default Targets only(Set<TreePath> keys) {
+    default Targets only(Set<Key> keys) {
         return with(PlanItem.writable(puts(), keys));
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
@@ -65,9 +66,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     @Override
-    public void entry(KeyEntry node) {
+    public void entry(KeyRow node) {
 
-        TreePath key = node.key();
+        TreePath key = node.path();
         if (KeyEntry.isMarker(node)) {
             losses.add(Loss.MARKER, key.toString());
             return;

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
         Losses.Collector losses = new Losses.Collector();
-        List<KeyEntry> keys = new ArrayList<>();
+        List<KeyRow> keys = new ArrayList<>();
         Set<TreePath> directories = new HashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = start.concat(entry.name());
@@ -61,7 +61,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
             }
         }
         keys.replaceAll(
-                key -> directories.contains(key.key()) ? key.at(key.key().own()) : key);
+                key -> directories.contains(key.path()) ? key.at(key.path().own()) : key);
         return new Wanted(Subtree.of(keys), mayOmit(contents, start, top), losses.losses());
     }
 
@@ -97,7 +97,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 : prefix;
     }
 
-    private static KeyEntry node(TreePath path, FileEntry entry, Instant now) {
-        return new KeyEntry(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
+    private static KeyRow node(TreePath path, FileEntry entry, Instant now) {
+        return new KeyRow(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

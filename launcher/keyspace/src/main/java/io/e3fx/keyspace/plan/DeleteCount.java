@@ -12,7 +12,6 @@ import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The number of keys that the deletes of a plan remove, for the confirmation. Immutable. */
 public sealed interface DeleteCount {
@@ -31,8 +30,11 @@ public sealed interface DeleteCount {
         int directories = 0;
         boolean isUndoable = true;
         for (Write delete : deletes) {
-            DeleteCount count = delete instanceof Write.DeletePrefix(TreePath directory, OptionalLong maxRevision)
-                    ? of(access, directory, maxRevision.orElse(Long.MAX_VALUE))
+            DeleteCount count = delete instanceof Write.DeletePrefix prefix
+                    ? of(
+                            access,
+                            TreePath.deletedBy(prefix),
+                            prefix.maxRevision().orElse(Long.MAX_VALUE))
                     : new Exact(1, 0, true);
             if (!(count instanceof Exact exact)) {
                 return count instanceof AtLeast(int entries) ? new AtLeast(keys + directories + entries) : count;
@@ -57,12 +59,12 @@ public sealed interface DeleteCount {
             subtree = keys.subtree(directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {});
         } catch (TooLargeException tooLarge) {
             return revisions.isPresent()
-                    ? new Exact(Math.toIntExact(revisions.get().count(directory)), 0, false)
+                    ? new Exact(Math.toIntExact(revisions.get().count(directory.deleteAll())), 0, false)
                     : new AtLeast(tooLarge.count() - 1);
         }
         // Ignore the key that has the directory's name: neither a prefix permission nor the delete covers it.
         Optional<KeyRange> unreadable = subtree.unreadable().stream()
-                .filter(range -> !range.contains(directory))
+                .filter(range -> !range.contains(directory.key()))
                 .findFirst();
         if (unreadable.isPresent()) {
             return new PartlyUnreadable(directory, unreadable.get());

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -62,7 +62,7 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
     }
 
     /** Returns the plan that applies the differences of the given keys. */
-    public Plan runFor(Set<TreePath> keys) {
+    public Plan runFor(Set<Key> keys) {
         return plan.only(
                 keys,
                 onlyInTarget.stream().filter(node -> keys.contains(node.key())).toList());

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param blocker why the key is blocked, if it is
  */
 public record KeyDifference(
-        TreePath key, Kind kind, Optional<KeyEntry> here, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
+        Key key, Kind kind, Optional<KeyEntry> here, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
 
     public enum Kind {
         /** The key exists only at the source. */

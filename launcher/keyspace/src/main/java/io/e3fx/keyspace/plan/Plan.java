@@ -1,14 +1,13 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
@@ -109,7 +108,7 @@ public record Plan(
     }
 
     /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
-    Plan only(Set<TreePath> keys, List<KeyEntry> deleted) {
+    Plan only(Set<Key> keys, List<KeyEntry> deleted) {
         return new Plan(
                 kind,
                 List.of(),
@@ -126,14 +125,12 @@ public record Plan(
      * Returns the destination's keys that the plan does not mention. A key is mentioned if it is the target of a put,
      * or if it occupies the path of a planned directory.
      */
-    List<KeyEntry> unlisted(Subtree destination) {
-        Set<Bytes> listed = Stream.concat(
+    List<KeyEntry> unlisted(List<KeyEntry> destination) {
+        Set<Key> listed = Stream.concat(
                         puts().stream(), targets.items().filter(item -> item.place() == TargetState.BLOCKED))
-                .map(item -> item.target().bytes())
+                .map(PlanItem::target)
                 .collect(Collectors.toSet());
-        return destination.keys().stream()
-                .filter(key -> !listed.contains(key.key().bytes()))
-                .toList();
+        return destination.stream().filter(key -> !listed.contains(key.key())).toList();
     }
 
     public List<PlanItem<KeyEntry>> puts() {
@@ -215,7 +212,7 @@ public record Plan(
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */
-    public List<TreePath> corrupt() {
+    public List<Key> corrupt() {
         return puts().stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
@@ -228,8 +225,7 @@ public record Plan(
      */
     public boolean isPlain() {
         return targets.items().count() == 1
-                && (puts().isEmpty()
-                        || sources.stream().allMatch(source -> source.subtree().prefixCount(source.top()) == 0))
+                && (puts().isEmpty() || sources.stream().noneMatch(PlanSource::hasPrefixes))
                 && count(TargetState.FREE) == 1
                 && corrupt().isEmpty()
                 && unreadable.files().isEmpty()

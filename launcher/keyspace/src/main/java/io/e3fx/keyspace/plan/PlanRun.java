@@ -2,17 +2,17 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -81,13 +81,11 @@ public final class PlanRun implements Job {
         }
         boolean isMove = plan.kind() == Transfer.Kind.MOVE;
         // If a target key is also a source, overwrite it only after its old value has been moved successfully.
-        Set<Bytes> vacated = isMove && task.hasTransactions()
-                ? plan.puts().stream().map(item -> item.source().key().bytes()).collect(Collectors.toSet())
+        Set<Key> vacated = isMove && task.hasTransactions()
+                ? plan.puts().stream().map(item -> item.source().key()).collect(Collectors.toSet())
                 : Set.of();
-        sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(
-                        item -> vacated.contains(item.target().bytes())
-                                ? item.target().bytes().size()
-                                : 0)
+        sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(item ->
+                        vacated.contains(item.target()) ? item.target().bytes().size() : 0)
                 // Write the keys that expire soonest first, because remaining TTLs are computed only once.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
@@ -95,7 +93,7 @@ public final class PlanRun implements Job {
         List<Step> steps = new ArrayList<>(plan.targets().otherSteps(puts, task::skip));
         for (PlanItem<KeyEntry> item : sent) {
             KeyEntry source = item.source();
-            Guard guard = vacated.contains(item.target().bytes())
+            Guard guard = vacated.contains(item.target())
                     ? Guard.ABSENT
                     : item.existing().map(KeyEntry::unchanged).orElse(Guard.ABSENT);
             Write put = new Write.Put(
@@ -131,7 +129,7 @@ public final class PlanRun implements Job {
      * Returns the lease or TTL for the copy of a key; empty if the source's TTL is unknown or has run out since it was
      * read.
      */
-    private Optional<Ttl> ttl(KeyNode source, Instant now) {
+    private Optional<Ttl> ttl(Stored source, Instant now) {
         if (source.lease() != 0) {
             return switch (plan.kind()) {
                 case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
@@ -151,7 +149,7 @@ public final class PlanRun implements Job {
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
     }
 
-    private void report(KeyNode source, Mutation.Step failed, MutationTask task) {
+    private void report(Stored source, Mutation.Step failed, MutationTask task) {
         Optional<TaskFailure> failure = failed.outcome().isLeaseGone()
                 ? Optional.of(new TaskFailure.Expired(source.key()))
                 : destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
@@ -185,12 +183,12 @@ public final class PlanRun implements Job {
         }
     }
 
-    private Map<TreePath, Integer> keyCounts(List<Write> deletes, MutationTask task) {
-        Map<TreePath, Integer> counts = new HashMap<>();
+    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
+        Map<Key, Integer> counts = new HashMap<>();
         for (Write delete : deletes) {
             try {
-                if (delete instanceof Write.DeletePrefix && !task.isOver()) {
-                    counts.put(delete.key(), destination.count(delete.key(), _ -> checkRunning(task)));
+                if (delete instanceof Write.DeletePrefix prefix && !task.isOver()) {
+                    counts.put(delete.key(), destination.count(prefix, _ -> checkRunning(task)));
                 }
             } catch (EtcdException | CancellationException _) {
                 // Without a key count, the report lists the prefix as one directory.
@@ -206,7 +204,7 @@ public final class PlanRun implements Job {
      * Reports changed keys as failures.
      */
     private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
-        List<KeyEntry> current = currentKeys(prefix.key(), task);
+        List<KeyEntry> current = currentKeys(prefix, task);
         if (!current.isEmpty()) {
             task.drop();
         }
@@ -222,21 +220,21 @@ public final class PlanRun implements Job {
     }
 
     /** Reads the keys under a modified prefix. If that yields no keys, reports the reason. */
-    private List<KeyEntry> currentKeys(TreePath path, MutationTask task) {
+    private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
+        Key key = prefix.key();
         try {
-            List<KeyEntry> current = keys.subtree(path, limits.planned(), _ -> checkRunning(task))
-                    .keys();
+            List<KeyEntry> current = keys.affectedBy(prefix, limits.planned(), _ -> checkRunning(task));
             if (current.isEmpty()) {
-                task.fail(new TaskFailure.PrefixChanged(path));
+                task.fail(new TaskFailure.PrefixChanged(key));
             }
             return current;
         } catch (TooLargeException _) {
-            task.fail(new TaskFailure.PrefixChanged(path));
+            task.fail(new TaskFailure.PrefixChanged(key));
         } catch (EtcdException failure) {
             task.fail(
                     failure.is(EtcdException.Reason.NOT_FOUND)
-                            ? new TaskFailure.Changed(path, Optional.empty(), Optional.empty())
-                            : new TaskFailure.Failed(path, failure));
+                            ? new TaskFailure.Changed(key, Optional.empty(), Optional.empty())
+                            : new TaskFailure.Failed(key, failure));
         } catch (CancellationException _) {
             // The task was stopped or cancelled, which its report already shows.
         } catch (InterruptedException _) {

@@ -2,10 +2,12 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Builds plans by comparing the desired entries with the current entries of a keyspace. Never writes. All methods
@@ -117,11 +120,10 @@ public final class Planner {
             routed.add(new PlanSource(sources.get(i), route.source(), route.target()));
         }
         Targets targets = V2Targets.adapt(destination(keys).read(routed), routed);
-        Set<Bytes> written = new HashSet<>();
+        Set<Key> written = new HashSet<>();
         List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {
-                    if (item.place() != TargetState.BLOCKED
-                            && !written.add(item.target().bytes())) {
+                    if (item.place() != TargetState.BLOCKED && !written.add(item.target())) {
                         return item.blocked(Blocked.Reason.DUPLICATE);
                     }
                     return item.existing()
@@ -227,11 +229,20 @@ public final class Planner {
         }
         try {
             Subtree current = read(keys, transfer.routes().getFirst().target(), bounds, _ -> {});
-            List<KeyEntry> extra = plan.unlisted(current);
+            List<KeyEntry> extra = plan.unlisted(current.entries());
+            Set<Key> uncertain = current.keys().stream()
+                    .map(KeyRow::path)
+                    .filter(mayOmit)
+                    .map(TreePath::key)
+                    .collect(Collectors.toSet());
             return new Differences(
                     plan.withUnreadableTargets(current.unreadable()),
-                    extra.stream().filter(node -> !mayOmit.test(node.key())).toList(),
-                    extra.stream().filter(node -> mayOmit.test(node.key())).toList(),
+                    extra.stream()
+                            .filter(node -> !uncertain.contains(node.key()))
+                            .toList(),
+                    extra.stream()
+                            .filter(node -> uncertain.contains(node.key()))
+                            .toList(),
                     losses);
         } catch (EtcdException failure) {
             if (!isMissing(failure)) {

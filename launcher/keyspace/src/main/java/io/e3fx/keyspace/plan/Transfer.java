@@ -37,7 +37,7 @@ public record Transfer(Kind kind, List<Route> routes) {
             TreePath origin = key.moved(/* source= */ target, /* target= */ source);
             // In these cases several source keys can map to the same target, so the origin is uncertain.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
-            return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));
+            return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin.key()));
         }
     }
 

@@ -34,7 +34,7 @@ public final class TtlRequests {
 
     /** Sets the TTL without notifying watchers. */
     public static Write refresh(KeyNode node, Duration time) {
-        return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(time));
+        return GuardedWrites.refresh(node.stored(), (Ttl.Seconds) Ttl.of(time));
     }
 
     /** Attaches the key to an existing lease. */
@@ -91,6 +91,6 @@ public final class TtlRequests {
     }
 
     private static Write withTtl(KeyNode node, Ttl ttl) {
-        return GuardedWrites.update(node, node.value().orElse(Bytes.EMPTY), ttl);
+        return GuardedWrites.update(node.stored(), node.value().orElse(Bytes.EMPTY), ttl);
     }
 }

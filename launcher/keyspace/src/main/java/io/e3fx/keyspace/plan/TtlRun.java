@@ -78,9 +78,10 @@ public final class TtlRun implements Job {
                 keys.findInTree(path)
                         .ifPresentOrElse(
                                 node -> blocker(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
-                                () -> task.skip(new TaskFailure.Changed(path, Optional.empty(), Optional.empty())));
+                                () -> task.skip(
+                                        new TaskFailure.Changed(path.key(), Optional.empty(), Optional.empty())));
             } catch (EtcdException failure) {
-                task.skip(new TaskFailure.Failed(path, failure));
+                task.skip(new TaskFailure.Failed(path.key(), failure));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 task.stop();
@@ -90,7 +91,8 @@ public final class TtlRun implements Job {
                 paths.stream().map(found::get).filter(Objects::nonNull).toList();
         task.apply(
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
-                failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
+                failed -> task.fail(MutationTask.failure(
+                        failed, Optional.of(nodes.get(failed.groupIndex()).stored()))));
         TaskReport report = task.report();
         // Fewer steps than paths means that the task was cancelled while it was still reading.
         boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
@@ -105,14 +107,17 @@ public final class TtlRun implements Job {
     private Optional<TaskFailure> blocker(KeyNode node) {
         if (change instanceof Change.Extend && node.expiration().isEmpty()) {
             return Optional.of(
-                    node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
+                    node.expires()
+                            ? new TaskFailure.UnknownTtl(node.path().key())
+                            : new TaskFailure.Permanent(node.path().key()));
         }
         if (keys.revisions().isPresent() && request(node) instanceof Write.Extension) {
-            return Optional.of(FlatDestination.ttlUnsupported(node.key()));
+            return Optional.of(FlatDestination.ttlUnsupported(
+                    node.path().key(), node.path().separator()));
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Remove);
         return !isQuiet && TtlRequests.sendsLostBytes(node)
-                ? Optional.of(new TaskFailure.LostBytes(node.key()))
+                ? Optional.of(new TaskFailure.LostBytes(node.path().key()))
                 : Optional.empty();
     }
 

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.task;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.TreePath;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,14 +44,14 @@ public record KeyTally(Map<Effect, Integer> counts) {
      *
      * @param treeKeyCounts how many keys the deleted directories have, where that is known
      */
-    public static KeyTally of(List<Write> writes, Map<TreePath, Integer> treeKeyCounts) {
+    public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
         return writes.stream()
                 .map(write -> of(write, treeKeyCounts))
                 .reduce(NONE, KeyTally::and)
                 .asGroup();
     }
 
-    private static KeyTally of(Write write, Map<TreePath, Integer> treeKeyCounts) {
+    private static KeyTally of(Write write, Map<Key, Integer> treeKeyCounts) {
         return switch (write) {
             case Write.Put put -> of(put.guard().equals(Guard.ABSENT) ? Effect.CREATE : Effect.UPDATE, 1);
             case Write.Append _ -> of(Effect.CREATE, 1);

@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.task;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class MutationTask {
     private final Job.Monitor monitor;
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
-    private final Map<TreePath, Integer> keyCounts = new ConcurrentHashMap<>();
+    private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
@@ -55,14 +55,14 @@ public final class MutationTask {
     }
 
     /** Adds and applies the groups, counting each deleted directory as the given number of keys in the report. */
-    public void apply(List<Group> groups, Map<TreePath, Integer> treeKeyCounts, Consumer<Mutation.Step> notDone) {
+    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> notDone) {
         apply(groups, treeKeyCounts, notDone, _ -> {});
     }
 
     /** Adds and applies the groups, and also reports the applied writes after each request. */
     public void apply(
             List<Group> groups,
-            Map<TreePath, Integer> treeKeyCounts,
+            Map<Key, Integer> treeKeyCounts,
             Consumer<Mutation.Step> notDone,
             Consumer<List<Mutation.Step>> applied) {
         keyCounts.putAll(treeKeyCounts);
@@ -145,8 +145,8 @@ public final class MutationTask {
      *
      * @param wanted what the key should have become; absent for a delete
      */
-    public static TaskFailure failure(Mutation.Step failed, Optional<KeyNode> wanted) {
-        TreePath key = failed.write().key();
+    public static TaskFailure failure(Mutation.Step failed, Optional<Stored> wanted) {
+        Key key = failed.write().key();
         return switch (failed.outcome()) {
             case WriteOutcome.Applied _ -> throw new IllegalArgumentException("not a failure");
             case WriteOutcome.Conflict conflict ->

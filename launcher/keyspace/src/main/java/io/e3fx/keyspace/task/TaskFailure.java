@@ -1,15 +1,15 @@
 package io.e3fx.keyspace.task;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.kv.Stored;
 import java.util.Optional;
 
 /** The reason why a task left a key unchanged. Immutable. */
 public sealed interface TaskFailure {
 
-    TreePath key();
+    Key key();
 
     /**
      * The key was modified after it was read.
@@ -17,20 +17,20 @@ public sealed interface TaskFailure {
      * @param wanted the intended state; absent for a delete
      * @param now the current state; absent if the key does not exist or could not be read
      */
-    record Changed(TreePath key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
+    record Changed(Key key, Optional<Stored> wanted, Optional<Stored> now) implements TaskFailure {}
 
     /** Keys under the prefix were modified after they were read, and the others could not be deleted one by one. */
-    record PrefixChanged(TreePath key) implements TaskFailure {}
+    record PrefixChanged(Key key) implements TaskFailure {}
 
     /** A key or directory with that name already exists. */
-    record Exists(TreePath key) implements TaskFailure {}
+    record Exists(Key key) implements TaskFailure {}
 
     /**
      * The plan excludes the key.
      *
      * @param cause the key itself, or the ancestor that blocks it
      */
-    record Blocked(TreePath key, Reason reason, TreePath cause) implements TaskFailure {
+    record Blocked(Key key, Reason reason, Key cause) implements TaskFailure {
         public enum Reason {
             /** v2: a key exists where a directory is needed. */
             KEY,
@@ -49,34 +49,34 @@ public sealed interface TaskFailure {
         }
 
         /** Creates a failure caused by the key itself. */
-        public Blocked(TreePath key, Reason reason) {
+        public Blocked(Key key, Reason reason) {
             this(key, reason, key);
         }
     }
 
     /** The directory is not empty although nothing is listed in it: hidden keys remain. */
-    record HiddenKeysRemain(TreePath key) implements TaskFailure {}
+    record HiddenKeysRemain(Key key) implements TaskFailure {}
 
     /** The key expired before it was processed. */
-    record Expired(TreePath key) implements TaskFailure {}
+    record Expired(Key key) implements TaskFailure {}
 
     /** The key has a lease whose TTL could not be read. */
-    record UnknownTtl(TreePath key) implements TaskFailure {}
+    record UnknownTtl(Key key) implements TaskFailure {}
 
     /** The key has no TTL to extend. */
-    record Permanent(TreePath key) implements TaskFailure {}
+    record Permanent(Key key) implements TaskFailure {}
 
     /** Rewriting the value would destroy non-UTF-8 bytes that the API did not return. */
-    record LostBytes(TreePath key) implements TaskFailure {}
+    record LostBytes(Key key) implements TaskFailure {}
 
     /** The change cannot be undone. */
-    record Impossible(TreePath key, UndoRejection rejection) implements TaskFailure {}
+    record Impossible(Key key, UndoRejection rejection) implements TaskFailure {}
 
     /** The cluster rejected the request or was unreachable. */
-    record Failed(TreePath key, EtcdException failure) implements TaskFailure {}
+    record Failed(Key key, EtcdException failure) implements TaskFailure {}
 
     /** The write was sent, but no response arrived. */
-    record Unknown(TreePath key) implements TaskFailure {}
+    record Unknown(Key key) implements TaskFailure {}
 
     /**
      * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.

@@ -2,10 +2,10 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
@@ -99,8 +99,7 @@ public final class FileImportPlanner {
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case LocalFiles.Content.Text(String text) -> {
-                    listing.add(
-                            new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
+                    listing.add(new KeyRow(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
                 case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->

@@ -1,14 +1,16 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.DirectoryChange;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +26,10 @@ import java.util.Optional;
  */
 public record Change(
         Instant at,
-        Event.Type type,
-        TreePath key,
-        Optional<KeyNode> before,
-        Optional<KeyNode> after,
+        EventType type,
+        Key key,
+        Optional<Stored> before,
+        Optional<Stored> after,
         long modRevision,
         Optional<UndoRejection> rejection) {
 
@@ -47,7 +49,7 @@ public record Change(
             if (rejection.equals(Optional.of(UndoRejection.OUTCOME_UNKNOWN))) {
                 return Kind.NO_RESPONSE;
             }
-            return type == Event.Type.DELETE ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
+            return type == EventType.DELETE ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
         }
         return switch (DirectoryChange.of(before, after)) {
             case CREATED, REPLACED_KEY -> Kind.DIRECTORY_CREATED;
@@ -64,7 +66,7 @@ public record Change(
     }
 
     /** Creates a change from the response to a write. */
-    static Change of(Event event, Instant at) {
+    static Change of(WriteEvent event, Instant at) {
         boolean isRemoval = event.isDelete();
         boolean isOtherKind = !isRemoval
                 && DirectoryChange.of(event.prevNode(), Optional.of(event.node()))
@@ -80,7 +82,7 @@ public record Change(
     }
 
     /** Creates the changes of a recursive v2 delete. */
-    static List<Change> removed(Event event, DirectoryCapture captured, Instant at) {
+    static List<Change> removed(WriteEvent event, DirectoryCapture captured, Instant at) {
         if (captured.rejection().isPresent()) {
             return List.of(of(event, at).withRejection(captured.rejection().get()));
         }
@@ -98,11 +100,11 @@ public record Change(
 
     /** Creates the change for a write whose outcome is unknown. */
     static Change unknown(Write write, Instant at) {
-        return unknown(write.isDelete() ? Event.Type.DELETE : Event.Type.PUT, write.key(), at);
+        return unknown(write.isDelete() ? EventType.DELETE : EventType.PUT, write.key(), at);
     }
 
     /** Creates the change for a raw request whose outcome is unknown. */
-    static Change unknown(Event.Type type, TreePath key, Instant at) {
+    static Change unknown(EventType type, Key key, Instant at) {
         return new Change(
                 at, type, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
     }
@@ -110,7 +112,7 @@ public record Change(
     /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
     public Optional<Write> request() {
         return switch (kind()) {
-            case DIRECTORY_DELETED -> before.map(_ -> new Write.DeletePrefix(key));
+            case DIRECTORY_DELETED -> before.map(_ -> DirectoryWrites.deleteRecursively(key));
             case KEY_DELETED -> before.map(GuardedWrites::delete);
             case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> GuardedWrites.create(node, node.sameTtl()));
             case VALUE_CHANGED, TTL_CHANGED, NO_RESPONSE ->
@@ -120,7 +122,7 @@ public record Change(
     }
 
     /** The state that an undo or redo restores; absent if it deletes the key. */
-    Optional<KeyNode> target(Journal.Direction direction) {
+    Optional<Stored> target(Journal.Direction direction) {
         return direction == Journal.Direction.UNDO ? before : after;
     }
 
@@ -144,7 +146,7 @@ public record Change(
         return key.bytes().size() + size(before) + size(after);
     }
 
-    private static long size(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
+    private static long size(Optional<Stored> node) {
+        return node.flatMap(Stored::value).map(Bytes::size).orElse(0);
     }
 }

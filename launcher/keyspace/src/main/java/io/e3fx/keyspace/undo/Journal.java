@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
 import java.util.List;
@@ -24,14 +24,14 @@ public final class Journal {
     private final JournalLimits limits;
     private final PVector<JournalEntry> entries;
     private final PVector<Long> undone;
-    private final PMap<NodeVersion, KeyNode> restored;
+    private final PMap<NodeVersion, Stored> restored;
     private final long characters;
 
     private Journal(
             JournalLimits limits,
             PVector<JournalEntry> entries,
             PVector<Long> undone,
-            PMap<NodeVersion, KeyNode> restored,
+            PMap<NodeVersion, Stored> restored,
             long characters) {
         this.limits = limits;
         this.entries = entries;
@@ -71,8 +71,8 @@ public final class Journal {
     }
 
     /** Returns the node that undo or redo wrote to restore a past state, or the given node if it was never restored. */
-    public KeyNode current(KeyNode past) {
-        KeyNode now = restored.get(NodeVersion.of(past));
+    public Stored current(Stored past) {
+        Stored now = restored.get(NodeVersion.of(past));
         return now == null ? past : now;
     }
 
@@ -94,14 +94,14 @@ public final class Journal {
     }
 
     /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
-    Journal markApplied(long number, int item, Direction direction, Optional<KeyNode> now) {
+    Journal markApplied(long number, int item, Direction direction, Optional<Stored> now) {
         int position = position(number);
         if (position < 0) {
             return this;
         }
         Change change = entries.get(position).items().get(item).change();
-        Optional<KeyNode> past = change.target(direction);
-        PMap<NodeVersion, KeyNode> versions =
+        Optional<Stored> past = change.target(direction);
+        PMap<NodeVersion, Stored> versions =
                 past.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(past.get()), now.get()) : restored;
         JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
         JournalEntry entry = entries.get(position).with(item, state);
@@ -133,7 +133,7 @@ public final class Journal {
     private Journal trimmed() {
         PVector<JournalEntry> retained = entries;
         PVector<Long> stack = undone;
-        PMap<NodeVersion, KeyNode> versions = restored;
+        PMap<NodeVersion, Stored> versions = restored;
         long size = characters;
         while (retained.size() > 1 && (retained.size() > limits.maxEntries() || size > limits.maxCharacters())) {
             JournalEntry oldest = retained.getFirst();
@@ -148,7 +148,7 @@ public final class Journal {
         return new Journal(limits, retained, stack, versions, size);
     }
 
-    private static PMap<NodeVersion, KeyNode> without(PMap<NodeVersion, KeyNode> versions, Optional<KeyNode> node) {
+    private static PMap<NodeVersion, Stored> without(PMap<NodeVersion, Stored> versions, Optional<Stored> node) {
         return node.isPresent() ? versions.minus(NodeVersion.of(node.get())) : versions;
     }
 

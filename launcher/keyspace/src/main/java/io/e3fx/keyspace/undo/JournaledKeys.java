@@ -1,12 +1,15 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;
@@ -121,6 +124,11 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
+    public TreePath locate(Key key) {
+        return keys.locate(key);
+    }
+
+    @Override
     public Optional<Revisions> revisions() {
         return keys.revisions();
     }
@@ -131,7 +139,7 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyEntry> readAll(List<TreePath> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return keys.readAll(wanted);
     }
 
@@ -241,11 +249,11 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     private void recordV2(Event event) {
-        own.note(event, TaskLabel.Activity.REQUEST);
+        own.note(event.flat(), TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
         silent.accept(event);
-        Change change = Change.of(event, clock.instant());
+        Change change = Change.of(event.flat(), clock.instant());
         recordRequest(List.of(
                 change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
     }
@@ -260,7 +268,7 @@ public final class JournaledKeys implements KeyAccess {
         }
         boolean isAtomic = changes.size() <= MAX_GROUP_SIZE
                 && changes.stream().anyMatch(change -> change.after().isPresent());
-        String subject = changes.getFirst().key() + (changes.size() > 1 ? ", \u2026" : "");
+        String subject = locate(changes.getFirst().key()) + (changes.size() > 1 ? ", \u2026" : "");
         record(
                 journalHolder.nextNumber(),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
@@ -270,9 +278,9 @@ public final class JournaledKeys implements KeyAccess {
     private List<Change> changes(Changes changes, long revision) {
         Instant now = clock.instant();
         return switch (changes) {
-            case Changes.Complete(List<Event> events) ->
+            case Changes.Complete(List<WriteEvent> events) ->
                 events.stream().map(event -> Change.of(event, now)).toList();
-            case Changes.Incomplete(Event.Type type, TreePath key, boolean isTooLarge) ->
+            case Changes.Incomplete(EventType type, Key key, boolean isTooLarge) ->
                 List.of(new Change(
                         now,
                         type,
@@ -302,12 +310,13 @@ public final class JournaledKeys implements KeyAccess {
         private final Mutation mutation;
         private final Mutation.Listener next;
         private final long firstGroup;
-        private final Map<TreePath, DirectoryCapture> captures = new ConcurrentHashMap<>();
+        private final Map<Key, DirectoryCapture> captures = new ConcurrentHashMap<>();
 
         Recorder(Mutation mutation, Mutation.Listener next) {
-            TreePath first = mutation.groups().getFirst().writes().getFirst().key();
-            this.entry = target.orElseGet(() ->
-                    new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
+            Key first = mutation.groups().getFirst().writes().getFirst().key();
+            this.entry = target.orElseGet(() -> new Target(
+                    journalHolder.nextNumber(),
+                    new TaskLabel(TaskLabel.Activity.WRITE, locate(first).toString())));
             this.mutation = mutation;
             this.next = next;
             this.firstGroup = journalHolder.nextGroups(mutation.groups().size());
@@ -325,7 +334,7 @@ public final class JournaledKeys implements KeyAccess {
         public void completed(List<Mutation.Step> steps) {
             List<Item> items = new ArrayList<>();
             for (Mutation.Step step : steps) {
-                if (step.outcome() instanceof WriteOutcome.Applied(Event event)) {
+                if (step.outcome() instanceof WriteOutcome.Applied(WriteEvent event)) {
                     noteOwn(step.write(), event);
                 }
                 if (entry.number() != UNRECORDED) {
@@ -340,7 +349,7 @@ public final class JournaledKeys implements KeyAccess {
             next.completed(steps);
         }
 
-        private void noteOwn(Write write, Event event) {
+        private void noteOwn(Write write, WriteEvent event) {
             if (revisions().isPresent()) {
                 own.noteAll(event.node().modRevision(), entry.label().activity());
             } else {
@@ -348,7 +357,7 @@ public final class JournaledKeys implements KeyAccess {
             }
             if (write instanceof Write.SetTtl
                     || HiddenKeys.isUnwatched(keys, event.node().key())) {
-                silent.accept(event);
+                silent.accept(Event.of(locate(event.node().key()), event));
             }
         }
 
@@ -356,15 +365,15 @@ public final class JournaledKeys implements KeyAccess {
             Instant now = clock.instant();
             DirectoryCapture captured =
                     Objects.requireNonNullElse(captures.remove(write.key()), DirectoryCapture.UNREAD);
-            if (!(outcome instanceof WriteOutcome.Applied(Event event))) {
+            if (!(outcome instanceof WriteOutcome.Applied(WriteEvent event))) {
                 return outcome instanceof WriteOutcome.Unknown ? List.of(Change.unknown(write, now)) : List.of();
             }
-            if (!(write instanceof Write.DeletePrefix)) {
+            if (!(write instanceof Write.DeletePrefix prefix)) {
                 return List.of(Change.of(event, now));
             }
             long revision = event.node().modRevision();
             return revisions()
-                    .map(past -> changes(past.deletedBy(write.key(), revision, limits.captured()), revision))
+                    .map(past -> changes(past.deletedBy(prefix, revision, limits.captured()), revision))
                     .orElseGet(() -> Change.removed(event, captured, now));
         }
     }

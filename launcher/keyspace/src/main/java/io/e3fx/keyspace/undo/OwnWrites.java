@@ -1,8 +1,9 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class OwnWrites {
      */
     static final int MAX_ENTRIES = 10_000;
 
-    private record Written(TreePath key, TaskLabel.Activity activity) {}
+    private record Written(Key key, TaskLabel.Activity activity) {}
 
     private final int maxEntries;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
@@ -33,13 +34,13 @@ public final class OwnWrites {
     }
 
     /** Records the response to a write. */
-    void note(Event event, TaskLabel.Activity activity) {
-        note(event.node().modRevision(), new Written(event.node().key().plain(), activity));
+    void note(WriteEvent event, TaskLabel.Activity activity) {
+        note(event.node().modRevision(), new Written(event.node().key(), activity));
     }
 
     /** Records that this app made all changes at the given v3 revision. */
     void noteAll(long revision, TaskLabel.Activity activity) {
-        note(revision, new Written(TreePath.ROOT, activity));
+        note(revision, new Written(Key.EMPTY, activity));
     }
 
     private synchronized void note(long index, Written written) {
@@ -50,9 +51,9 @@ public final class OwnWrites {
     }
 
     /** Returns the activity of this app that changed the key or an ancestor directory at the given revision, if any. */
-    public synchronized Optional<TaskLabel.Activity> activity(TreePath key, long modRevision) {
+    public synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
         return Optional.ofNullable(newest.get(modRevision))
-                .filter(written -> key.isAtOrBelow(written.key()))
+                .filter(written -> DirectoryWrites.covers(written.key(), key))
                 .map(Written::activity);
     }
 }

@@ -2,9 +2,9 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.keyspace.task.UndoRejection;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ sealed interface UndoRequest {
      *
      * @param expected the entry after the journal's last write
      */
-    record SendIfSame(Write write, KeyNode expected) implements UndoRequest {}
+    record SendIfSame(Write write, Stored expected) implements UndoRequest {}
 
     /** The tolerance for comparing expirations: members report whole seconds and round differently. */
     Duration ROUNDING = Duration.ofSeconds(2);
@@ -35,8 +35,8 @@ sealed interface UndoRequest {
             return new Impossible(change.rejection().get());
         }
         boolean isUndo = direction == Journal.Direction.UNDO;
-        Optional<KeyNode> from = isUndo ? change.after() : change.before();
-        Optional<KeyNode> to = isUndo ? change.before() : change.after();
+        Optional<Stored> from = isUndo ? change.after() : change.before();
+        Optional<Stored> to = isUndo ? change.before() : change.after();
         if (to.isEmpty()) {
             return from.isEmpty()
                     ? new Impossible(UndoRejection.OUTCOME_UNKNOWN)
@@ -56,7 +56,7 @@ sealed interface UndoRequest {
     }
 
     /** Whether the key has a lease or TTL that the change preserved. */
-    private static boolean preservesTtl(KeyNode from, KeyNode to) {
+    private static boolean preservesTtl(Stored from, Stored to) {
         if (from.lease() != 0 || to.lease() != 0) {
             return from.lease() == to.lease();
         }
@@ -72,7 +72,7 @@ sealed interface UndoRequest {
     /**
      * Restores the value and keeps the lease. An elapsed TTL is no obstacle, because the lease may have been renewed.
      */
-    private static UndoRequest keepTtl(KeyNode from, KeyNode to, Duration since) {
+    private static UndoRequest keepTtl(Stored from, Stored to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
         return new Send(new Write.Put(
                 to.key(),
@@ -81,7 +81,7 @@ sealed interface UndoRequest {
                 Guard.modRevision(from.modRevision())));
     }
 
-    private static UndoRequest replace(KeyNode from, KeyNode to, Ttl ttl) {
+    private static UndoRequest replace(Stored from, Stored to, Ttl ttl) {
         Write update = GuardedWrites.update(from, to.value().orElse(Bytes.EMPTY), ttl);
         if (!(update.guard() instanceof Guard.Matches unchanged)) {
             return new SendIfSame(update, from);
@@ -93,7 +93,7 @@ sealed interface UndoRequest {
     }
 
     /** Returns the node's lease or remaining TTL; absent if the TTL would have run out. */
-    private static Optional<Ttl> timeLeft(KeyNode node, Duration since) {
+    private static Optional<Ttl> timeLeft(Stored node, Duration since) {
         if (node.lease() != 0 || !node.expires()) {
             return Optional.of(node.sameTtl());
         }

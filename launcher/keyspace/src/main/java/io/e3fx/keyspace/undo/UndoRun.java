@@ -1,16 +1,15 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
@@ -51,12 +50,12 @@ public final class UndoRun implements Job {
     }
 
     /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
-    public static List<TreePath> corrupt(JournalEntry entry, Direction direction) {
+    public static List<Key> corrupt(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isPending(item, direction))
                 .map(JournalEntry.Item::change)
                 .filter(change -> change.target(direction)
-                        .flatMap(KeyNode::value)
+                        .flatMap(Stored::value)
                         .filter(LostBytes::areIn)
                         .isPresent())
                 .map(Change::key)
@@ -90,10 +89,9 @@ public final class UndoRun implements Job {
         Collection<List<Integer>> groups = groups(entry, direction);
         // Start a new round when a key repeats, because its next guard depends on the previous write's result.
         List<List<Integer>> round = new ArrayList<>();
-        Set<Bytes> written = new HashSet<>();
+        Set<Key> written = new HashSet<>();
         for (List<Integer> group : groups) {
-            List<Bytes> names =
-                    group.stream().map(item -> change(item).key().bytes()).toList();
+            List<Key> names = group.stream().map(item -> change(item).key()).toList();
             if (names.stream().anyMatch(written::contains)) {
                 apply(round, task);
                 round.clear();
@@ -157,7 +155,7 @@ public final class UndoRun implements Job {
                     keys.clock().instant());
             switch (request) {
                 case UndoRequest.Send(Write write) -> writes.add(write);
-                case UndoRequest.SendIfSame(Write write, KeyNode expected) -> {
+                case UndoRequest.SendIfSame(Write write, Stored expected) -> {
                     Optional<TaskFailure> failure = compare(change, expected);
                     if (failure.isPresent()) {
                         task.skip(failure.get());
@@ -180,9 +178,9 @@ public final class UndoRun implements Job {
         return Optional.of(writes);
     }
 
-    private Optional<TaskFailure> compare(Change change, KeyNode expected) {
+    private Optional<TaskFailure> compare(Change change, Stored expected) {
         try {
-            Optional<KeyNode> now = read(change.key());
+            Optional<Stored> now = read(change.key());
             return now.map(NodeVersion::of).equals(Optional.of(NodeVersion.of(expected)))
                     ? Optional.empty()
                     : Optional.of(changed(change, now));
@@ -194,7 +192,7 @@ public final class UndoRun implements Job {
     private Journal completed(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
         Journal next = journal;
         for (Mutation.Step write : applied) {
-            Event event = ((WriteOutcome.Applied) write.outcome()).event();
+            WriteEvent event = ((WriteOutcome.Applied) write.outcome()).event();
             int item = item(items, write);
             completed.add(item);
             next = next.markApplied(
@@ -221,14 +219,14 @@ public final class UndoRun implements Job {
         }
     }
 
-    private TaskFailure changed(Change change, Optional<KeyNode> now) {
+    private TaskFailure changed(Change change, Optional<Stored> now) {
         return new TaskFailure.Changed(change.key(), change.target(direction), now);
     }
 
     /** Reads a key. An interrupt is converted to a failure, so that the task stops but still produces its report. */
-    private Optional<KeyNode> read(TreePath key) throws EtcdException {
+    private Optional<Stored> read(Key key) throws EtcdException {
         try {
-            return keys.get(key);
+            return keys.current(key);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(EtcdException.Reason.UNREACHABLE, "interrupted");
@@ -237,8 +235,7 @@ public final class UndoRun implements Job {
 
     private int item(List<List<Integer>> items, Mutation.Step write) {
         return items.get(write.groupIndex()).stream()
-                .filter(item ->
-                        change(item).key().bytes().equals(write.write().key().bytes()))
+                .filter(item -> change(item).key().equals(write.write().key()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,12 +1,15 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.UndoRejection;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,7 @@ import java.util.Optional;
  * @param nodes children before their parents, so that undo, which runs backwards, creates a directory first
  * @param rejection why the contents are unknown
  */
-public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> rejection) {
+public record DirectoryCapture(List<Stored> nodes, Optional<UndoRejection> rejection) {
     public static final DirectoryCapture UNREAD = new DirectoryCapture(List.of(), Optional.of(UndoRejection.UNREAD));
 
     public DirectoryCapture {
@@ -25,11 +28,13 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> reje
     }
 
     /** Reads the directory's contents. Blocks. If the read fails, the delete can proceed but cannot be undone. */
-    public static DirectoryCapture read(KeyAccess keys, TreePath directory, Subtree.Bounds bounds) {
+    public static DirectoryCapture read(KeyAccess keys, Key key, Subtree.Bounds bounds) {
+        TreePath directory = V2Names.path(key);
         try {
             return new DirectoryCapture(
-                    DirectoryTree.of(keys.subtree(directory, bounds, _ -> {}), directory)
-                            .reversed(),
+                    DirectoryTree.of(keys.subtree(directory, bounds, _ -> {}), directory).reversed().stream()
+                            .map(KeyNode::stored)
+                            .toList(),
                     Optional.empty());
         } catch (TooLargeException _) {
             return new DirectoryCapture(List.of(), Optional.of(UndoRejection.TOO_LARGE));

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
 import java.util.Optional;
 
 /** What a write did to a v2 directory. */
@@ -13,7 +13,7 @@ public enum DirectoryChange {
     REPLACED_KEY,
     REPLACED_BY_KEY;
 
-    public static DirectoryChange of(Optional<KeyNode> before, Optional<KeyNode> after) {
+    public static DirectoryChange of(Optional<Stored> before, Optional<Stored> after) {
         if (before.filter(DirectoryNode.class::isInstance).isPresent()) {
             return after.map(node -> node instanceof DirectoryNode ? UPDATED : REPLACED_BY_KEY)
                     .orElse(DELETED);

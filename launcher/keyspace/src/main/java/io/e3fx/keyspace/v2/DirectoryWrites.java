@@ -1,16 +1,17 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 
@@ -18,30 +19,30 @@ import java.util.Optional;
 public final class DirectoryWrites {
     private DirectoryWrites() {}
 
-    public static Optional<Write> create(KeyNode node, Ttl ttl) {
+    public static Optional<Write> create(Stored node, Ttl ttl) {
         return path(node).map(path -> new DirectoryWrite.Create(path, ttl));
     }
 
-    public static Optional<Write> update(KeyNode node, Ttl ttl) {
+    public static Optional<Write> update(Stored node, Ttl ttl) {
         return path(node).map(path -> new DirectoryWrite.Update(path, ttl));
     }
 
-    public static Optional<Write> refresh(KeyNode node, Ttl.Seconds ttl) {
+    public static Optional<Write> refresh(Stored node, Ttl.Seconds ttl) {
         return path(node).map(path -> new Write.SetTtl(path, ttl, Guard.NONE));
     }
 
     /** Returns the write that deletes a directory. It succeeds only if the directory is empty. */
-    public static Optional<Write> delete(KeyNode node) {
+    public static Optional<Write> delete(Stored node) {
         return path(node).map(DirectoryWrite.Delete::new);
     }
 
-    private static Optional<TreePath> path(KeyNode node) {
+    private static Optional<Key> path(Stored node) {
         return node instanceof DirectoryNode ? Optional.of(node.key()) : Optional.empty();
     }
 
     /** Returns the failure for an error that only v2 reports. */
     public static Optional<TaskFailure> failure(Mutation.Step failed) {
-        TreePath key = failed.write().key();
+        Key key = failed.write().key();
         return switch (errorCode(failed.outcome())) {
             case ErrorCode.KEY_EXISTS -> Optional.of(new TaskFailure.Exists(key));
             case ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of(new TaskFailure.HiddenKeysRemain(key));
@@ -59,5 +60,14 @@ public final class DirectoryWrites {
         return outcome instanceof WriteOutcome.Rejected(RejectedException rejected)
                 ? ErrorCode.of(rejected.error())
                 : 0;
+    }
+
+    public static Write deleteRecursively(Key directory) {
+        return V2Names.path(directory).deleteAll();
+    }
+
+    /** Whether a write of {@code written}, which may be a directory, can have changed the key. */
+    public static boolean covers(Key written, Key key) {
+        return V2Names.path(key).isAtOrBelow(V2Names.path(written));
     }
 }

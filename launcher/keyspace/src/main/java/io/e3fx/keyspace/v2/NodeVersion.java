@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,10 +10,10 @@ import java.util.Optional;
  * Identifies one state of a key by its mod revision. A v2 directory is identified by its expiration instead, because an
  * update does not change its index.
  */
-public record NodeVersion(Bytes key, long modRevision, Optional<Instant> expiration) {
-    public static NodeVersion of(KeyNode node) {
+public record NodeVersion(Key key, long modRevision, Optional<Instant> expiration) {
+    public static NodeVersion of(Stored node) {
         return node instanceof DirectoryNode
-                ? new NodeVersion(node.key().bytes(), 0, node.expiration())
-                : new NodeVersion(node.key().bytes(), node.modRevision(), Optional.empty());
+                ? new NodeVersion(node.key(), 0, node.expiration())
+                : new NodeVersion(node.key(), node.modRevision(), Optional.empty());
     }
 }

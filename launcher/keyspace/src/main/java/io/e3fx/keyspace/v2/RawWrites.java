@@ -1,7 +1,9 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Response;
@@ -23,11 +25,11 @@ public final class RawWrites {
         return isV2Write(request) ? V2Response.parse(reply).map(V2Response::event) : Optional.empty();
     }
 
-    public static Event.Type type(RawRequest write) {
-        return write.method().equals("DELETE") ? Event.Type.DELETE : Event.Type.PUT;
+    public static EventType type(RawRequest write) {
+        return write.method().equals("DELETE") ? EventType.DELETE : EventType.PUT;
     }
 
-    public static TreePath key(RawRequest write) {
-        return TreePath.of(write.path().substring(KEYS.length()));
+    public static Key key(RawRequest write) {
+        return TreePath.of(write.path().substring(KEYS.length())).key();
     }
 }

@@ -5,10 +5,13 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
@@ -43,35 +46,42 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
-        List<PlanItem<KeyEntry>> puts = sources.stream()
-                .flatMap(PlanSource::puts)
-                .filter(item -> !KeyEntry.isMarker(item.source()))
-                .toList();
-        List<PlanItem<DirectoryNode>> directories =
+        List<Routed<KeyEntry>> puts =
+                sources.stream().flatMap(V2Destination::puts).toList();
+        List<Routed<DirectoryNode>> directories =
                 sources.stream().flatMap(V2Destination::directories).toList();
         Map<TreePath, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
         return new V2Targets(
+                sources,
                 puts.stream().map(item -> placed(item, existing)).toList(),
                 List.of(),
                 directories.stream().map(item -> placed(item, existing)).toList(),
                 true);
     }
 
+    private record Routed<S extends Stored>(S source, TreePath target) {}
+
+    private static Stream<Routed<KeyEntry>> puts(PlanSource source) {
+        return source.subtree().keys().stream()
+                .filter(row -> !KeyEntry.isMarker(row))
+                .map(row -> new Routed<>(row.entry(), source.targetOf(row)));
+    }
+
     /**
      * Returns a v2 directory for each prefix and directory marker of the source. Omits the root, which always exists.
      */
-    private static Stream<PlanItem<DirectoryNode>> directories(PlanSource source) {
+    private static Stream<Routed<DirectoryNode>> directories(PlanSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
-                .map(node -> KeyEntry.isMarker(node) && !node.key().isOwn() ? new DirectoryNode(node.key()) : node)
+                .map(node -> KeyEntry.isMarker(node) && !node.path().isOwn() ? new DirectoryNode(node.path()) : node)
                 .filter(DirectoryNode.class::isInstance)
                 .map(DirectoryNode.class::cast)
-                .map(source::item)
+                .map(directory -> new Routed<>(directory, source.targetOf(directory)))
                 .filter(item -> !item.target().isRoot());
     }
 
-    private static Set<TreePath> targets(Stream<? extends PlanItem<?>> items) {
-        return items.map(PlanItem::target).collect(Collectors.toSet());
+    private static Set<TreePath> targets(Stream<? extends Routed<?>> items) {
+        return items.map(Routed::target).collect(Collectors.toSet());
     }
 
     /** Reads the existing targets, and any keys that occupy the path of a target's ancestor. */
@@ -84,11 +94,11 @@ public record V2Destination(KeyAccess keys) implements Destination {
         Map<TreePath, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             Wanted inside = new Wanted(targets);
-            list(unread.pop(), inside).ifPresent(found -> existing.put(found.key(), found));
+            list(unread.pop(), inside).ifPresent(found -> existing.put(found.path(), found));
             for (KeyNode child : inside.children) {
-                existing.put(child.key(), child);
-                if (child instanceof DirectoryNode && directories.contains(child.key())) {
-                    unread.push(child.key());
+                existing.put(child.path(), child);
+                if (child instanceof DirectoryNode && directories.contains(child.path())) {
+                    unread.push(child.path());
                 }
             }
         }
@@ -110,8 +120,9 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
     }
 
-    private static <S extends KeyNode> PlanItem<S> placed(PlanItem<S> item, Map<TreePath, KeyNode> existing) {
-        TreePath target = item.target();
+    private static <S extends Stored> PlanItem<S> placed(Routed<S> routed, Map<TreePath, KeyNode> existing) {
+        TreePath target = routed.target();
+        PlanItem<S> item = new PlanItem<>(routed.source(), target.key(), TargetState.FREE);
         if (!V2Names.isValid(target)) {
             return item.blocked(Blocked.Reason.NAME);
         }
@@ -123,8 +134,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
         for (TreePath ancestor : target.ancestors()) {
             KeyNode above = existing.get(ancestor);
-            if (above != null && above instanceof KeyEntry) {
-                return item.blocked(Blocked.Reason.KEY, ancestor);
+            if (above instanceof KeyRow) {
+                return item.blocked(Blocked.Reason.KEY, ancestor.key());
             }
         }
         KeyNode current = existing.get(target);
@@ -132,22 +143,22 @@ public record V2Destination(KeyAccess keys) implements Destination {
             return item;
         }
         boolean isKey = item.source() instanceof KeyEntry;
-        if (current instanceof KeyEntry entry) {
-            return isKey ? item.takenBy(entry) : item.blocked(Blocked.Reason.KEY);
+        if (current instanceof KeyRow row) {
+            return isKey ? item.takenBy(row.entry()) : item.blocked(Blocked.Reason.KEY);
         }
         return isKey
                 ? item.blocked(Blocked.Reason.DIRECTORY)
-                : new PlanItem<>(item.source(), target, TargetState.MERGED);
+                : new PlanItem<>(item.source(), item.target(), TargetState.MERGED);
     }
 
     @Override
-    public int count(TreePath path, IntConsumer progress) throws EtcdException, InterruptedException {
-        return keys.subtree(path, COUNTED, progress).keys().size();
+    public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
+        return keys.affectedBy(delete, COUNTED, progress).size();
     }
 
     /** Tolerates a directory that already exists, because another client may have created it after planning. */
     @Override
-    public Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+    public Optional<TaskFailure> failure(Mutation.Step failed, Optional<Stored> wanted) {
         return DirectoryWrite.alreadyExists(failed.write(), failed.outcome())
                 ? Optional.empty()
                 : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
@@ -169,7 +180,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
         @Override
         public void child(KeyNode child) {
-            if (targets.contains(child.key())) {
+            if (targets.contains(child.path())) {
                 children.add(child);
             }
         }

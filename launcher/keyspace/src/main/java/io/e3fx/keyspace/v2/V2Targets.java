@@ -1,11 +1,13 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.Destination.Puts;
@@ -19,6 +21,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
  * @param areWritten false for a v3 destination, where a directory is only a prefix and cannot have a TTL
  */
 public record V2Targets(
+        List<PlanSource> sources,
         List<PlanItem<KeyEntry>> puts,
         List<KeyRange> unreadable,
         List<PlanItem<DirectoryNode>> directories,
@@ -41,14 +45,16 @@ public record V2Targets(
             return targets;
         }
         List<PlanItem<DirectoryNode>> stored = sources.stream()
-                .flatMap(source -> DirectoryTree.stored(source.subtree()).map(source::item))
+                .flatMap(source -> DirectoryTree.stored(source.subtree())
+                        .map(directory -> new PlanItem<>(
+                                directory, source.targetOf(directory).key(), TargetState.FREE)))
                 .toList();
-        return stored.isEmpty() ? targets : new V2Targets(targets.puts(), targets.unreadable(), stored, false);
+        return stored.isEmpty() ? targets : new V2Targets(sources, targets.puts(), targets.unreadable(), stored, false);
     }
 
     @Override
     public Targets with(List<PlanItem<KeyEntry>> others) {
-        return new V2Targets(others, unreadable, directories, areWritten);
+        return new V2Targets(sources, others, unreadable, directories, areWritten);
     }
 
     @Override
@@ -57,12 +63,10 @@ public record V2Targets(
     }
 
     @Override
-    public Targets only(Set<TreePath> keys) {
+    public Targets only(Set<Key> keys) {
         List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
-        Set<TreePath> above = selected.stream()
-                .flatMap(put -> put.target().ancestors().stream())
-                .collect(Collectors.toSet());
-        return new V2Targets(selected, unreadable, PlanItem.writable(directories, above), areWritten);
+        Set<Key> above = ancestors(paths(selected, PlanSource::targetOf));
+        return new V2Targets(sources, selected, unreadable, PlanItem.writable(directories, above), areWritten);
     }
 
     @Override
@@ -73,7 +77,8 @@ public record V2Targets(
         directories.stream()
                 .filter(item -> item.source().expires())
                 .map(item -> puts.ttl().apply(item.source()).isPresent()
-                        ? FlatDestination.ttlUnsupported(item.target())
+                        ? FlatDestination.ttlUnsupported(
+                                item.target(), sources.getFirst().target().separator())
                         : new TaskFailure.Expired(item.source().key()))
                 .forEach(skip);
         return List.of();
@@ -87,8 +92,9 @@ public record V2Targets(
                 directories.stream().filter(isPossible).toList();
         List<PlanItem<DirectoryNode>> skipped =
                 directories.stream().filter(isPossible.negate()).toList();
-        Set<TreePath> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
-        Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
+        Set<Key> kept = sourceAncestors(puts.skipped(), skipped.stream());
+        Predicate<PlanItem<DirectoryNode>> isWhole =
+                item -> !kept.contains(item.source().key());
         // Report a skipped directory only if none of its contents are reported.
         skipped.stream()
                 .filter(isWhole)
@@ -98,8 +104,7 @@ public record V2Targets(
                                 () -> skip.accept(
                                         new TaskFailure.Expired(item.source().key()))));
         // A directory is not created if all of its contents are skipped.
-        Set<TreePath> needed =
-                ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
+        Set<Key> needed = sourceAncestors(puts.sent(), possible.stream().filter(isWhole));
         List<Step> steps = new ArrayList<>();
         for (PlanItem<DirectoryNode> item : possible) {
             List<Write> writes = new ArrayList<>();
@@ -118,7 +123,24 @@ public record V2Targets(
         return steps;
     }
 
-    private static Set<TreePath> ancestors(Stream<? extends PlanItem<?>> items) {
-        return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
+    private Set<Key> sourceAncestors(List<PlanItem<KeyEntry>> keys, Stream<PlanItem<DirectoryNode>> others) {
+        return ancestors(Stream.concat(
+                paths(keys, (_, row) -> row.path()),
+                others.map(item -> item.source().path())));
+    }
+
+    /** Finds the rows of the items, because a key alone tells neither its separator nor whether it is an own key. */
+    private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<PlanSource, KeyRow, TreePath> path) {
+        Set<Key> keys = items.stream().map(item -> item.source().key()).collect(Collectors.toSet());
+        return sources.stream()
+                .flatMap(source -> source.subtree().keys().stream()
+                        .filter(row -> keys.contains(row.entry().key()))
+                        .map(row -> path.apply(source, row)));
+    }
+
+    private static Set<Key> ancestors(Stream<TreePath> paths) {
+        return paths.flatMap(path -> path.ancestors().stream())
+                .map(TreePath::key)
+                .collect(Collectors.toSet());
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,7 @@ class ExportAdapterTest {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 TreePath key = name.equals("/a") ? TreePath.of(name).own() : TreePath.of(name);
-                source.entry(new KeyEntry(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
+                source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
             assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.FLAT_JSON, '/'))))
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");

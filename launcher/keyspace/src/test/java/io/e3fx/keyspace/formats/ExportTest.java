@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,17 @@ class ExportTest {
     @Test
     void warnsOfLeaseWithUnknownTtl() {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
-            source.entry(new KeyEntry(
-                    TreePath.of("/a"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1, 7, 1));
+            source.entry(new KeyRow(
+                    TreePath.of("/a"),
+                    new KeyEntry(
+                            TreePath.of("/a").key(),
+                            Optional.of(Bytes.of("v")),
+                            Optional.empty(),
+                            Optional.empty(),
+                            1,
+                            1,
+                            7,
+                            1)));
             assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }

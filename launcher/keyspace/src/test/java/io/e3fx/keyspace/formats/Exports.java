@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Exports {
         try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
             for (FileEntry entry : entries) {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
-                source.entry(new KeyEntry(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
+                source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
             return ExportAdapter.fit(source, format, separator);
         }

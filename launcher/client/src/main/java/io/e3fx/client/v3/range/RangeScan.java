@@ -1,17 +1,13 @@
 package io.e3fx.client.v3.range;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.Scan;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
@@ -68,32 +64,9 @@ public final class RangeScan {
         return parts;
     }
 
-    /** Reports the readable keys with a prefix, in key order. */
-    public void prefix(Bytes prefix, Paging paging, Scan scan, Scan.Sink sink)
-            throws EtcdException, InterruptedException {
-        Bytes after = scan.after();
-        ByteRange rest =
-                after.isEmpty() ? ByteRange.ALL : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(after)));
-        readPages(
-                readable(ByteRange.below(Pairs.bytes(prefix))).stream()
-                        .flatMap(range -> range.and(rest).stream())
-                        .toList(),
-                paging,
-                scan.wantsValues(),
-                (response, page) -> {
-                    for (KeyValue pair : response.getKvsList()) {
-                        report(calls.path(pair.getKey()), pair, scan.wantsValues(), sink);
-                    }
-                    sink.pageEnded(page);
-                });
-    }
-
-    /** Passes a key to the sink, with its TTL if the sink wants that. */
-    public void report(TreePath key, KeyValue pair, boolean wantsValues, Scan.Sink sink)
-            throws EtcdException, InterruptedException {
-        KeyEntry node = wantsValues ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
-        boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(node);
-        sink.entry(needsTtl ? retries.read(() -> leases.withTtl(node)) : node);
+    /** Adds the remaining time of the lease, which is read once per lease. */
+    public KeyEntry withTtl(KeyEntry entry) throws EtcdException, InterruptedException {
+        return retries.read(() -> leases.withTtl(entry));
     }
 
     /** Makes reads fail once the first revision is compacted, instead of continuing at a newer one. */

@@ -2,10 +2,11 @@ package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.messages.KeyValue;
 import java.util.Optional;
 
@@ -13,6 +14,10 @@ import java.util.Optional;
 public final class Pairs {
 
     private Pairs() {}
+
+    public static Key key(ByteString bytes) {
+        return new Key(bytes(bytes));
+    }
 
     public static ByteString bytes(Bytes bytes) {
         return ByteString.copyFrom(bytes.toArray());
@@ -23,13 +28,13 @@ public final class Pairs {
     }
 
     /** Converts a key whose value was not requested. */
-    public static KeyEntry withoutValue(TreePath path, KeyValue pair) {
-        return node(path, pair, Optional.empty());
+    public static KeyEntry withoutValue(Key key, KeyValue pair) {
+        return node(key, pair, Optional.empty());
     }
 
-    private static KeyEntry node(TreePath path, KeyValue pair, Optional<Bytes> value) {
+    private static KeyEntry node(Key key, KeyValue pair, Optional<Bytes> value) {
         return new KeyEntry(
-                path,
+                key,
                 value,
                 Optional.empty(),
                 Optional.empty(),
@@ -42,20 +47,20 @@ public final class Pairs {
     /**
      * Builds the event, without TTLs, for a change from {@code before} to {@code after}.
      */
-    public static Event event(TreePath path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
-        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
+    public static WriteEvent event(Key key, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
+        Optional<Stored> previous = before.map(pair -> withValue(key, pair));
         if (after.isPresent()) {
-            KeyNode node = withValue(path, after.get());
-            return before.isPresent() ? Event.put(node, previous) : Event.create(node);
+            Stored node = withValue(key, after.get());
+            return new WriteEvent(EventType.PUT, before.isPresent() ? "set" : "create", node, previous);
         }
         KeyValue gone = KeyValue.newBuilder()
                 .setModRevision(revision)
                 .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(0L))
                 .build();
-        return Event.delete(withoutValue(path, gone), previous);
+        return new WriteEvent(EventType.DELETE, "delete", withoutValue(key, gone), previous);
     }
 
-    public static KeyEntry withValue(TreePath path, KeyValue pair) {
-        return node(path, pair, Optional.of(bytes(pair.getValue())));
+    public static KeyEntry withValue(Key key, KeyValue pair) {
+        return node(key, pair, Optional.of(bytes(pair.getValue())));
     }
 }

@@ -1,10 +1,11 @@
 package io.e3fx.client.v3.rpc;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.WritableKeys;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.AuthRoleGetRequest;
 import io.e3fx.messages.AuthRoleListRequest;
 import io.e3fx.messages.AuthUserGetRequest;
@@ -74,13 +75,13 @@ public final class ReadableKeys {
 
     private record Writable(List<ByteRange> ranges) implements WritableKeys {
         @Override
-        public boolean contains(TreePath key) {
+        public boolean contains(Key key) {
             return ranges.stream().anyMatch(range -> range.has(Pairs.bytes(key.bytes())));
         }
 
         @Override
-        public boolean containsAnyIn(TreePath directory) {
-            ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        public boolean containsAnyWith(Bytes prefix) {
+            ByteRange below = ByteRange.below(Pairs.bytes(prefix));
             return ranges.stream().anyMatch(range -> range.and(below).isPresent());
         }
     }

@@ -194,7 +194,7 @@ public final class ChangeStream implements WatchStream {
     private void discardHeld() {
         ready.stream()
                 .filter(event -> event.isCreate() && event.node() instanceof DirectoryNode)
-                .forEach(event -> directories.remove(event.node().key()));
+                .forEach(event -> directories.remove(event.node().path()));
         ready.clear();
     }
 

@@ -260,7 +260,7 @@ public final class DirectoryRead {
         if (hasValuesInPages) {
             emit(pair);
         } else if (!listing.wantsValues()) {
-            listing.child(Pairs.withoutValue(calls.path(pair.getKey()), pair));
+            listing.child(TreeNodes.withoutValue(calls.path(pair.getKey()), pair));
         } else {
             heldBack.add(pair.getKey());
             if (heldBack.size() >= FIRST_PAGE) {

@@ -1,8 +1,10 @@
 package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.PageCursor.Paging;
@@ -49,7 +51,7 @@ public final class PathRead {
             below();
         }
         if (!own.isEmpty()) {
-            ranges.report(hasKeysBelow ? path.own() : path, own.getFirst(), wantsValues, sink);
+            report(hasKeysBelow ? path.own() : path, own.getFirst());
         } else if (!hasKeysBelow && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
             throw !isReadable
@@ -90,7 +92,32 @@ public final class PathRead {
             if (isPrefix && next.byteAt(key.size()) != calls.separator()) {
                 return;
             }
-            ranges.report(isPrefix ? calls.path(key).own() : calls.path(key), undecided.pop(), wantsValues, sink);
+            report(isPrefix ? calls.path(key).own() : calls.path(key), undecided.pop());
         }
+    }
+
+    /** Reads the keys that begin with the bytes of the path and sort after {@code after}, without marking own keys. */
+    public void prefix(Paging paging, Bytes after) throws EtcdException, InterruptedException {
+        ByteRange rest =
+                after.isEmpty() ? ByteRange.ALL : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(after)));
+        ranges.readPages(
+                ranges.readable(ByteRange.below(Pairs.bytes(path.bytes()))).stream()
+                        .flatMap(range -> range.and(rest).stream())
+                        .toList(),
+                paging,
+                wantsValues,
+                (response, page) -> {
+                    for (KeyValue pair : response.getKvsList()) {
+                        report(calls.path(pair.getKey()), pair);
+                    }
+                    sink.pageEnded(page);
+                });
+    }
+
+    private void report(TreePath place, KeyValue pair) throws EtcdException, InterruptedException {
+        KeyRow row = new KeyRow(
+                place, wantsValues ? Pairs.withValue(place.key(), pair) : Pairs.withoutValue(place.key(), pair));
+        boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(row);
+        sink.entry(needsTtl ? new KeyRow(place, ranges.withTtl(row.entry())) : row);
     }
 }

@@ -3,14 +3,18 @@ package io.e3fx.client.v3.tree;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.messages.KeyValue;
 import java.util.Optional;
+import java.util.Set;
 
 /** Converts key-values to what the tree shows, where a {@linkplain KeyEntry#MARKER marker} is a directory. */
 public final class TreeNodes {
@@ -23,13 +27,15 @@ public final class TreeNodes {
     }
 
     public static KeyNode of(TreePath path, KeyValue pair) {
-        return isMarker(pair) ? new DirectoryNode(path, pair.getModRevision()) : Pairs.withValue(path, pair);
+        return isMarker(pair)
+                ? new DirectoryNode(path, pair.getModRevision())
+                : new KeyRow(path, Pairs.withValue(path.key(), pair));
     }
 
     static KeyNode withTtl(TreePath path, KeyValue pair, KeyExpirations leases)
             throws EtcdException, InterruptedException {
         KeyNode node = of(path, pair);
-        return node instanceof KeyEntry entry ? leases.withTtl(entry) : node;
+        return node instanceof KeyRow row ? new KeyRow(path, leases.withTtl(row.entry())) : node;
     }
 
     /** A change of one key, without TTLs. */
@@ -37,9 +43,23 @@ public final class TreeNodes {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(of(path, event.getPrevKv())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
-            return Event.delete(Pairs.withoutValue(path, pair), before);
+            return Event.delete(withoutValue(path, pair), before);
         }
         boolean isNew = pair.getCreateRevision() == pair.getModRevision();
         return isNew ? Event.create(of(path, pair)) : Event.put(of(path, pair), before);
+    }
+
+    static KeyRow withoutValue(TreePath path, KeyValue pair) {
+        return new KeyRow(path, Pairs.withoutValue(path.key(), pair));
+    }
+
+    /** Returns the entry, or the directory that it is a placeholder for. */
+    public static Stored stored(V3Calls calls, KeyValue pair) {
+        return of(calls.path(pair.getKey()), pair).stored();
+    }
+
+    /** Returns the path of an own key if the tree shows a directory at this path. */
+    public static TreePath locate(TreePath path, Set<TreePath> directories, Optional<TreePath> top) {
+        return directories.contains(path) || top.equals(Optional.of(path)) ? path.own() : path;
     }
 }

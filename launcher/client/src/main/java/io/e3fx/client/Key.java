@@ -1,0 +1,36 @@
+package io.e3fx.client;
+
+/**
+ * An etcd key. Two keys are equal if their bytes are. Immutable.
+ *
+ * @param bytes empty only for {@link #EMPTY}
+ */
+public record Key(Bytes bytes) implements Comparable<Key> {
+
+    /** Stands for the whole keyspace, since etcd has no empty key. */
+    public static final Key EMPTY = new Key(Bytes.EMPTY);
+
+    public static Key of(String text) {
+        return new Key(Bytes.of(text));
+    }
+
+    @Override
+    public int compareTo(Key other) {
+        return bytes.compareTo(other.bytes);
+    }
+
+    /** Returns the key for display, quoted if it could be mistaken for another key or for a prefix that ends with the separator. */
+    public String toString(char separator) {
+        if (bytes.isEmpty()) {
+            return "/";
+        }
+        String text = bytes.toString();
+        return text.equals("/") || bytes.has(bytes.size() - 1, separator) ? bytes.quoted() : text;
+    }
+
+    /** Assumes the default separator. Text for a user needs {@link #toString(char)} with that of the connection. */
+    @Override
+    public String toString() {
+        return toString('/');
+    }
+}

@@ -1,0 +1,7 @@
+package io.e3fx.client.kv;
+
+/** The event types of the v3 API. */
+public enum EventType {
+    PUT,
+    DELETE
+}

@@ -54,7 +54,7 @@ class ArchitectureTest {
             .: transport
             admin: . http transport
             auth: .
-            cluster: . auth kv maintenance transport
+            cluster: . auth kv maintenance transport tree
             connect: . cluster transport v2 v3
             http: . transport
             kv: .
@@ -64,10 +64,10 @@ class ArchitectureTest {
             transport:
             tree: . kv
             v2: . auth cluster http kv transport tree
-            v3: . auth cluster http kv lease maintenance transport v3.range v3.rpc v3.tree
-            v3.range: . kv transport v3.rpc
+            v3: . auth cluster http kv lease maintenance transport tree v3.range v3.rpc v3.tree
+            v3.range: . kv transport tree v3.rpc
             v3.tree: . kv transport tree v3.range v3.rpc
-            v3.rpc: . auth http kv transport
+            v3.rpc: . auth http kv transport tree
             """);
 
     @ArchTest

@@ -11,10 +11,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.Health;
@@ -84,7 +84,8 @@ interface ConsensusContract extends ContractPart {
                     .isGreaterThan(term);
             assertThat(v3.leases().renew(lease)).isEqualTo(Duration.ofSeconds(300));
             assertThat(v2.via(next).stats().value().role()).isEqualTo(MemberStats.Role.LEADER);
-            Stored written = Writes.applied(v2, PUT).node();
+            KeyNode written = KeyNode.of(
+                    v2.keys().locate(PUT.key()), Writes.applied(v2, PUT).node());
             assertThat(watch.next().orElseThrow().node()).isEqualTo(written);
         }
     }

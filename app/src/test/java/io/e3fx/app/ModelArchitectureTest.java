@@ -153,6 +153,8 @@ class ModelArchitectureTest {
     static final ArchRule theModelDoesNotDependOnTheTree = noClasses()
             .that()
             .resideInAnyPackage("io.e3fx.client", "..client.kv", "..client.lease", "..client.auth")
+            .or()
+            .resideInAnyPackage("..client.v3.range", "..client.v3.rpc", "..keyspace.task")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("..tree..");
@@ -164,9 +166,9 @@ class ModelArchitectureTest {
             .and()
             .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
             // These classes serve the tree's reads and watches.
-            .and(not(named("V3Client|V3Keys|V3Calls|GrpcErrors|KeyCalls|PastChanges|ValueSample|JournaledKeys")))
+            .and(not(named("V3Client|V3Tree")))
             // These classes translate a selection in the tree into keys.
-            .and(not(named("Transfer|Planner|PlanSource|DeleteCount|TtlRun|TtlRequests")))
+            .and(not(named("Transfer|Planner|PlanSource|DeleteCount|TtlRun")))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(TreePath.class, KeyNode.class, KeyRow.class);

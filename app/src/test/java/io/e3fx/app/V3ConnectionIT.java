@@ -76,7 +76,7 @@ class V3ConnectionIT {
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         V3Client client = impatientClient(proxy);
-        WatchStream watch = client.follow(TreePath.ROOT, 0);
+        WatchStream watch = client.keys().follow(TreePath.ROOT, 0);
 
         // Each ping takes two thirds of the idle timeout.
         int before = proxy.responseReads();

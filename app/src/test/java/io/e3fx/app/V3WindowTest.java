@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,21 @@ class V3WindowTest extends KitWindow {
         driver.click("#toast-action");
         driver.expect("the restored key", () -> get("/app/greeting").equals("mine"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void changesRevealsOwnKeyOfUnlistedDirectory() {
+        put("/a/b/c/d", "below");
+        connect();
+        driver.workspace().cluster().access().create(Key.of("/a/b/c"), Bytes.of("own"), Ttl.NONE);
+        driver.open("changes");
+        TableView<?> changes = driver.robot().lookup("#changes-table").queryTableView();
+        driver.expect("the change", () -> changes.getItems().size() == 1);
+        driver.robot().interact(changes::requestFocus);
+
+        driver.press(KeyCode.ENTER);
+
+        driver.expect("the value", () -> driver.value().equals("own"));
     }
 
     @Test

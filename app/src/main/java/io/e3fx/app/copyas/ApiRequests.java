@@ -24,7 +24,7 @@ public record ApiRequests(ApiVersion api) {
     public RawRequest read(TreePath key) {
         return switch (api) {
             case V2 -> KeyRequests.read(key);
-            case V3 -> KeyCalls.read(key);
+            case V3 -> KeyCalls.read(key.key());
         };
     }
 
@@ -32,7 +32,7 @@ public record ApiRequests(ApiVersion api) {
     public RawRequest readBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.read(directory);
-            case V3 -> KeyCalls.readBelow(directory);
+            case V3 -> KeyCalls.read(directory.range());
         };
     }
 
@@ -40,7 +40,7 @@ public record ApiRequests(ApiVersion api) {
     public RawRequest watch(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.watch(directory);
-            case V3 -> KeyCalls.watchBelow(directory);
+            case V3 -> KeyCalls.watch(directory.range());
         };
     }
 

@@ -12,7 +12,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.keyspace.tree.ExpiringKeys;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.BooleanBinding;
@@ -135,7 +135,7 @@ public final class Safeguard {
         }
         var _ = context.background()
                 .request(
-                        () -> TtlRequests.firstExpiring(cluster.access(), paths),
+                        () -> ExpiringKeys.find(cluster.access(), paths),
                         leased -> {
                             if (leased.isPossible()) {
                                 confirmDetach(leased, change);
@@ -146,7 +146,7 @@ public final class Safeguard {
                         this::warn);
     }
 
-    private void confirmDetach(TtlRequests.Expiring leased, Runnable change) {
+    private void confirmDetach(ExpiringKeys leased, Runnable change) {
         Optional<String> named = leased.first().map(key -> text("detach.key", key.path(), Lease.name(key.lease())));
         new Form(host.window(), Icon.WARNING, context.texts(), "detach")
                 .destructive()

@@ -5,24 +5,21 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Scan;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Passes the values that are read to the {@link KubernetesGuard}, and consults it before each write. Thread-safe. */
-final class GuardedKeys implements KeyAccess {
+final class GuardedKeys extends ForwardingReads {
 
     private final KeyAccess keys;
     private final KubernetesGuard guard;
@@ -41,8 +38,13 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
-        Optional<KeyNode> found = keys.get(key);
+    protected KeyAccess delegate() {
+        return keys;
+    }
+
+    @Override
+    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+        Optional<Stored> found = keys.get(key);
         found.ifPresent(guard::observe);
         return found;
     }
@@ -55,41 +57,10 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
-            throws EtcdException, InterruptedException {
-        return keys.subtree(path, bounds, progress);
-    }
-
-    @Override
-    public Scan.Coverage scan(Scan scan, Scan.Sink listener) throws EtcdException, InterruptedException {
-        return keys.scan(scan, listener);
-    }
-
-    @Override
-    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
-        return keys.countBelow(directory);
-    }
-
-    @Override
     public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes = keys.readAll(wanted);
         nodes.forEach(guard::observe);
         return nodes;
-    }
-
-    @Override
-    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        return keys.leaseExpiration(lease);
-    }
-
-    @Override
-    public TreePath locate(Key key) {
-        return keys.locate(key);
-    }
-
-    @Override
-    public Optional<Revisions> revisions() {
-        return keys.revisions();
     }
 
     @Override
@@ -118,16 +89,30 @@ final class GuardedKeys implements KeyAccess {
                         () -> keys.apply(mutation, maxInFlight, isStopped, listener));
     }
 
+    /**
+     * Returns the paths whose neighbors the guard samples. An own key has neighbors both inside its directory and beside
+     * it. The first key is always treated as one, because a search can find an own key that no listing has shown.
+     */
+    private List<TreePath> places(List<Write> writes) {
+        List<TreePath> paths = writes.stream()
+                .filter(write -> !(write instanceof Write.DeletePrefix))
+                .map(write -> locate(write.key()))
+                .toList();
+        return Stream.of(
+                        paths.stream(),
+                        paths.stream().map(TreePath::plain),
+                        paths.stream().limit(1).map(TreePath::own))
+                .flatMap(each -> each)
+                .toList();
+    }
+
     private Optional<WriteOutcome> check(List<Write> writes) {
         if (isImporting || writes.isEmpty()) {
             return Optional.empty();
         }
         try {
             guard.check(
-                    writes.stream()
-                            .filter(write -> !(write instanceof Write.DeletePrefix))
-                            .map(write -> locate(write.key()).plain())
-                            .toList(),
+                    places(writes),
                     writes.stream()
                             .filter(Write.DeletePrefix.class::isInstance)
                             .map(Write.DeletePrefix.class::cast)

@@ -74,7 +74,7 @@ public final class KeyCounter {
     private void recount() throws EtcdException, InterruptedException {
         Instant start = clock.instant();
         try {
-            Reply<KeyCount> reply = client.count(directory);
+            Reply<KeyCount> reply = client.count(directory.range());
             count = Optional.of(reply.value());
             countedIndex = reply.etcdIndex().orElse(changedIndex);
         } finally {

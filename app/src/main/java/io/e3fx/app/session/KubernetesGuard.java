@@ -200,7 +200,8 @@ public final class KubernetesGuard {
     }
 
     private Outcome sample(TreePath directory, ValueSample.Bounds bounds) throws EtcdException, InterruptedException {
-        Outcome result = sampler.orElseThrow().within(bounds).find(directory, KubernetesObject::isStoredByKubernetes);
+        Outcome result =
+                sampler.orElseThrow().within(bounds).find(directory.prefix(), KubernetesObject::isStoredByKubernetes);
         if (result == Outcome.FOUND) {
             change(State.IDLE, State.GUARDING);
         }

@@ -36,7 +36,8 @@ public record ConflictText(String name, TreePath subject) {
     private static TreePath firstMissing(KeyAccess keys, TreePath key) {
         TreePath missing = key;
         try {
-            while (!missing.parent().isRoot() && keys.get(missing.parent()).isEmpty()) {
+            while (!missing.parent().isRoot()
+                    && keys.get(missing.parent().key()).isEmpty()) {
                 missing = missing.parent();
             }
         } catch (EtcdException _) {

@@ -131,17 +131,17 @@ class KeyspacesTest {
         for (int i = 0; i < 50; i++) {
             put(client, "/d" + i + "/k");
         }
-        assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.EXACT));
+        assertThat(client.count(access.start().range()).value()).isEqualTo(new KeyCount(50, Precision.EXACT));
         put(client, "/d50/k");
-        assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.AT_LEAST));
+        assertThat(client.count(access.start().range()).value()).isEqualTo(new KeyCount(50, Precision.AT_LEAST));
 
         ConnectionSettings flat = access.startingAt(TreePath.of("/d0"));
         for (int i = 1; i < 1000; i++) {
             put(client, "/d0/k" + i);
         }
-        assertThat(client.count(flat.start()).value()).isEqualTo(new KeyCount(1000, Precision.EXACT));
+        assertThat(client.count(flat.start().range()).value()).isEqualTo(new KeyCount(1000, Precision.EXACT));
         put(client, "/d0/k1000");
-        assertThat(client.count(flat.start()).value()).isEqualTo(new KeyCount(1000, Precision.AT_LEAST));
+        assertThat(client.count(flat.start().range()).value()).isEqualTo(new KeyCount(1000, Precision.AT_LEAST));
     }
 
     @Test
@@ -164,7 +164,9 @@ class KeyspacesTest {
             admin.accounts().apply(change);
         }
 
-        assertThat(client(access.as(ann, Accounts.UNKNOWN)).count(TreePath.ROOT).value())
+        assertThat(client(access.as(ann, Accounts.UNKNOWN))
+                        .count(TreePath.ROOT.range())
+                        .value())
                 .isEqualTo(new KeyCount(1, Precision.AT_LEAST));
     }
 

@@ -10,6 +10,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -18,7 +19,6 @@ import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.DirectoryWrite;
@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
  */
 public final class KitKeys extends RecordedKeys {
 
-    private static final Subtree.Bounds UNBOUNDED = new Subtree.Bounds(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private static final ReadBounds UNBOUNDED = new ReadBounds(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final TestKit kit;
     private final TestCluster cluster;
@@ -145,7 +145,7 @@ public final class KitKeys extends RecordedKeys {
         return kit.clock().call(() -> {
             List<Event> events = new ArrayList<>();
             try (WatchStream watch =
-                    otherClient.follow(TreePath.ROOT, refresh.node().modRevision() + 1)) {
+                    otherClient.keys().follow(TreePath.ROOT, refresh.node().modRevision() + 1)) {
                 var _ = watch.catchUp(otherClient.newestIndex(TreePath.ROOT), events::add);
             }
             return events.stream()
@@ -195,7 +195,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     @Override
-    KeyAccess delegate() {
+    protected KeyAccess delegate() {
         return keys;
     }
 }

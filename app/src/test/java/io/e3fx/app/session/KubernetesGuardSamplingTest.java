@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the guard without a watch, so that it can detect Kubernetes values only by sampling. */
 class KubernetesGuardSamplingTest {
@@ -82,6 +84,21 @@ class KubernetesGuardSamplingTest {
         assertThat(keys.write(Write.delete(Key.of("/z/secrets/s")))).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"/z/own/s, true", "/z/own/s, false", "/z/a, true"})
+    void writeOfOwnKeyChecksInsideAndBesideItsDirectory(String object, boolean isListed) throws Exception {
+        put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
+        put(IntStream.range(0, 10).mapToObj(i -> "/z/b" + i), Bytes.of("plain"));
+        put(Stream.of("/z/own", "/z/own/plain"), Bytes.of("plain"));
+        guard.check(List.of(), List.of());
+        if (isListed) {
+            assertThat(keys.findInTree(TreePath.of("/z"))).isPresent();
+        }
+        put(Stream.of(object), OBJECT);
+
+        assertThat(keys.write(Write.delete(Key.of("/z/own")))).isInstanceOf(WriteOutcome.Rejected.class);
+    }
+
     @Test
     void deletingUnopenedDirectoryDetectsNewKubernetesObjects() throws Exception {
         assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Applied.class);
@@ -128,7 +145,9 @@ class KubernetesGuardSamplingTest {
      */
     @Test
     void guardedKeysForwardEveryMethodThatTheClusterImplements() {
-        assertThat(Stream.of(GuardedKeys.class.getDeclaredMethods()).map(Method::getName))
+        assertThat(Stream.of(GuardedKeys.class.getMethods())
+                        .filter(method -> !method.isDefault())
+                        .map(Method::getName))
                 .containsAll(Stream.of(session.keys().getClass().getMethods())
                         .filter(method -> !method.isDefault())
                         .filter(method -> Stream.of(KeyAccess.class.getMethods())

@@ -2,20 +2,20 @@ package io.e3fx.app.session;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.client.v2.DirectoryWalk;
-import io.e3fx.client.v2.V2Names;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /** Forwards every call unchanged, and records the reads and writes. Thread-safe. */
-public abstract class RecordedKeys implements KeyAccess {
+public abstract class RecordedKeys extends ForwardingReads {
 
     private final BlockingQueue<String> reads;
     private final BlockingQueue<Write> writes;
@@ -39,8 +39,6 @@ public abstract class RecordedKeys implements KeyAccess {
         reads = shared.reads;
         writes = shared.writes;
     }
-
-    abstract KeyAccess delegate();
 
     /** The paths passed to {@link #read} and {@link #list} since the last call. */
     public List<String> takeReads() {
@@ -59,7 +57,7 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
+    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
         reads.add(key.toString());
         return delegate().get(key);
     }
@@ -71,7 +69,7 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         return revisions().isEmpty()
                 ? new DirectoryWalk(this).subtree(path, bounds, progress)
@@ -79,25 +77,10 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+    public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
         return revisions().isEmpty()
-                ? new DirectoryWalk(this).read(scan, sink)
-                : delegate().scan(scan, sink);
-    }
-
-    @Override
-    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
-        return delegate().countBelow(directory);
-    }
-
-    @Override
-    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
-        return delegate().readAll(wanted);
-    }
-
-    @Override
-    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        return delegate().leaseExpiration(lease);
+                ? new DirectoryWalk(this).read(walk, sink)
+                : delegate().walk(walk, sink);
     }
 
     @Override
@@ -123,21 +106,11 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public TreePath locate(Key key) {
-        return V2Names.path(key);
-    }
-
-    @Override
-    public Optional<Revisions> revisions() {
-        return delegate().revisions();
-    }
-
-    @Override
     public KeyAccess withRetries(BooleanSupplier isCancelled) {
         KeyAccess persistent = delegate().withRetries(isCancelled);
         return new RecordedKeys(this) {
             @Override
-            KeyAccess delegate() {
+            protected KeyAccess delegate() {
                 return persistent;
             }
         };

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SubtreeTest {
 
-    private static final Subtree.Bounds FIVE = new Subtree.Bounds(5, 1000);
+    private static final ReadBounds FIVE = new ReadBounds(5, 1000);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -65,9 +66,9 @@ class SubtreeTest {
     void stopsAtByteLimit() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "\u00e9");
-        assertThat(read("/a", new Subtree.Bounds(5, 2)).valueBytes()).isEqualTo(2);
+        assertThat(read("/a", new ReadBounds(5, 2)).valueBytes()).isEqualTo(2);
         keys.put("/a/l", "1");
-        assertThatThrownBy(() -> read("/a", new Subtree.Bounds(5, 2))).isEqualTo(new TooLargeException(2));
+        assertThatThrownBy(() -> read("/a", new ReadBounds(5, 2))).isEqualTo(new TooLargeException(2));
     }
 
     @ParameterizedTest
@@ -123,7 +124,7 @@ class SubtreeTest {
                 .containsExactly(top, TreePath.of("/a/b"), TreePath.of("/a/b/c"), top.own());
     }
 
-    private Subtree read(String path, Subtree.Bounds bounds) throws Exception {
+    private Subtree read(String path, ReadBounds bounds) throws Exception {
         return keys.subtree(TreePath.of(path), bounds, _ -> {});
     }
 }

@@ -11,7 +11,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
@@ -158,7 +158,7 @@ class ComparisonPlanTest {
     @Test
     void directoriesInPreviewCountTowardsSizeLimit() {
         here.put("/a/b/c/d/e", "1");
-        Planner planner = new Planner(here, new OperationLimits(new Subtree.Bounds(4, 100), 1, 1, 1), kit.clock());
+        Planner planner = new Planner(here, new OperationLimits(new ReadBounds(4, 100), 1, 1, 1), kit.clock());
         Transfer.Route route = new Transfer.Route(TreePath.of("/a"), TreePath.of("/copy"));
 
         assertThatThrownBy(() -> planner.compareDirectory(here, Transfer.Kind.COPY, route, Scope.BOTH))

@@ -7,7 +7,7 @@ import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.testkit.TestKit;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FileImportPlannerTest {
 
-    private static final OperationLimits LIMITS = new OperationLimits(new Subtree.Bounds(100, 1000), 1, 4, 10);
+    private static final OperationLimits LIMITS = new OperationLimits(new ReadBounds(100, 1000), 1, 4, 10);
 
     @TempDir
     Path folder;

@@ -11,9 +11,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.FlatDestination;
@@ -43,7 +43,7 @@ class PlanRunTest {
     private final TestKit kit = new TestKit();
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private OperationLimits limits = new OperationLimits(new Subtree.Bounds(10, 100), 1, 5, 100);
+    private OperationLimits limits = new OperationLimits(new ReadBounds(10, 100), 1, 5, 100);
 
     @Test
     void movesDirectoryWithContents() throws Exception {

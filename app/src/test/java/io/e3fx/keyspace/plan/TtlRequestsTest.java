@@ -8,6 +8,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,8 +29,8 @@ class TtlRequestsTest {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
         keys.putMany(paths.size(), paths::get, "v");
         assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
-        assertThat(keys.takeReads()).hasSize(TtlRequests.MAX_PROBED_PATHS);
-        assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible())
+        assertThat(keys.takeReads()).hasSize(ExpiringKeys.MAX_PROBED_PATHS);
+        assertThat(probe(paths.subList(0, ExpiringKeys.MAX_PROBED_PATHS)).isPossible())
                 .isFalse();
     }
 
@@ -39,11 +40,11 @@ class TtlRequestsTest {
         keys.use(api);
         keys.put("/a", "v");
         keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
-        assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
-        assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
+        assertThat(probe(List.of("/a", "/b"))).isEqualTo(new ExpiringKeys(keys.node("/b"), false));
+        assertThat(probe(List.of("/b", "/a"))).isEqualTo(new ExpiringKeys(keys.node("/b"), true));
     }
 
-    private TtlRequests.Expiring probe(List<String> paths) throws Exception {
-        return TtlRequests.firstExpiring(keys, paths.stream().map(TreePath::of).toList());
+    private ExpiringKeys probe(List<String> paths) throws Exception {
+        return ExpiringKeys.find(keys, paths.stream().map(TreePath::of).toList());
     }
 }

@@ -13,15 +13,15 @@ import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.task.Job;
@@ -48,13 +48,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Journal recording, and the guards of undo and redo. */
 class JournaledKeysTest {
 
-    private static final JournalLimits LIMITS = new JournalLimits(3, 100, new Subtree.Bounds(4, 50));
+    private static final JournalLimits LIMITS = new JournalLimits(3, 100, new ReadBounds(4, 50));
 
     @AutoClose
     private final TestKit kit = new TestKit();
 
     private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
-    private final List<Event> silentEvents = new ArrayList<>();
+    private final List<WriteEvent> silentEvents = new ArrayList<>();
     private final JournalHolder journalHolder = new JournalHolder(LIMITS, () -> {});
     private final OwnWrites own = new OwnWrites(3);
     private final VirtualScheduler clock = kit.clock();
@@ -431,9 +431,7 @@ class JournaledKeysTest {
         keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
         keys.write(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(5), Guard.NONE));
         undo();
-        assertThat(silentEvents)
-                .extracting(event -> event.node().path())
-                .containsExactly(TreePath.of("/_h/k"), TreePath.of("/k"));
+        assertThat(silentEvents).extracting(event -> event.node().key()).containsExactly(Key.of("/_h/k"), Key.of("/k"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -24,7 +25,6 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -230,7 +230,7 @@ abstract class V3WritesScenarios {
         List.of("/d/1", "/d/2", "/d/3").forEach(key -> put(key, "v"));
         OptionalLong previewed = OptionalLong.of(revision());
         put("/d/3", "theirs");
-        OperationLimits tooSmall = new OperationLimits(new Subtree.Bounds(2, 100), 1, 5, 100);
+        OperationLimits tooSmall = new OperationLimits(new ReadBounds(2, 100), 1, 5, 100);
 
         TaskReport report = new PlanRun(
                         task(Activity.DELETE), PlanRows.deleting(List.of(read("/d")), previewed), tooSmall, clock)
@@ -396,7 +396,7 @@ abstract class V3WritesScenarios {
 
     @Test
     void cannotUndoRawDeleteBeyondJournalLimit() throws Exception {
-        JournalLimits limits = new JournalLimits(10, 1000, new Subtree.Bounds(2, 1000));
+        JournalLimits limits = new JournalLimits(10, 1000, new ReadBounds(2, 1000));
         keys = new JournaledKeys(
                 session.keys(), new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
         putLeased("/d/1", "/d/2", "/d/3");

@@ -26,9 +26,9 @@ public final class RejectedException extends EtcdException {
         this.endpoint = endpoint;
     }
 
-    public static RejectedException notFound(Key key) {
-        return new RejectedException(new EtcdError.Plain(
-                Reason.NOT_FOUND, 404, "Key not found", Optional.of(key.toString()), OptionalLong.empty()));
+    public static RejectedException notFound(String name) {
+        return new RejectedException(
+                new EtcdError.Plain(Reason.NOT_FOUND, 404, "Key not found", Optional.of(name), OptionalLong.empty()));
     }
 
     public EtcdError error() {

@@ -4,10 +4,10 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.v3.V3Client;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,16 +61,12 @@ public final class ClusterScan {
         long revision = start.etcdIndex().orElseThrow();
         Optional<Maintenance.Status> status = status(start.endpoint());
         UsageTally tally = new UsageTally(prefix, separator);
-        Scan.Coverage coverage = client.at(revision).keys().scan(Scan.inSmallPages(prefix), new Scan.Sink() {
+        Scan.Coverage coverage = client.at(revision).keys().scan(Scan.inSmallPages(prefix), new Scan.Sink<>() {
             private long keys;
 
             @Override
-            public void entry(KeyRow entry) {
-                tally.add(
-                        entry.path().bytes(),
-                        entry.value().orElseThrow().size(),
-                        entry.entry().version(),
-                        0);
+            public void entry(KeyEntry entry) {
+                tally.add(entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
                 keys++;
             }
 

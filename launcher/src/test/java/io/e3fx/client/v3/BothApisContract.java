@@ -50,7 +50,7 @@ interface BothApisContract extends ContractPart {
         long second = set(writer, "/resumed", Ttl.NONE);
         ClusterClient reader = writer.via(servers().endpoints().getLast());
         reader.confirm();
-        try (WatchStream watch = reader.follow(TreePath.ROOT, first)) {
+        try (WatchStream watch = reader.keys().follow(TreePath.ROOT, first)) {
             List<Long> missed = new ArrayList<>();
             assertThat(watch.catchUp(second, event -> missed.add(event.node().modRevision())))
                     .isTrue();
@@ -67,7 +67,7 @@ interface BothApisContract extends ContractPart {
         client.maintenance().compact(set(client, "/compacted", Ttl.NONE));
         assertRejected(
                 () -> {
-                    try (WatchStream watch = client.follow(TreePath.ROOT, first)) {
+                    try (WatchStream watch = client.keys().follow(TreePath.ROOT, first)) {
                         var _ = watch.next();
                     }
                 },
@@ -79,7 +79,7 @@ interface BothApisContract extends ContractPart {
     default void keyExpiresAfterItsTtl(ApiVersion api) throws Exception {
         ClusterClient client = servers().client(api, options());
         Scheduler clock = options().scheduler();
-        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
             long start = clock.nanoTime();
             long created = set(client, "/expiring", new Ttl.Seconds(2));
             assertThat(watch.next().orElseThrow().node().modRevision()).isEqualTo(created);

@@ -102,7 +102,7 @@ class ChangeStreamTest {
                 .addEvents(delete)
                 .build());
         dropsConnection = true;
-        try (WatchStream watch = client.follow(TreePath.ROOT, 10)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 10)) {
             assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
         }
 
@@ -115,7 +115,7 @@ class ChangeStreamTest {
     }
 
     private void catchUp() throws Exception {
-        try (WatchStream watch = client.follow(TreePath.ROOT, 10)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 10)) {
             assertThat(watch.catchUp(
                             REVISION,
                             event -> delivered.add(event.label().toUpperCase(Locale.ROOT) + " "

@@ -12,6 +12,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
@@ -20,8 +21,8 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -224,7 +225,7 @@ class ClusterLoadIT {
             }
         };
         assertThat(client.keys()
-                        .scan(Scan.atOneRevision(List.of(TreePath.of("/export"))), children)
+                        .walk(Walk.atOneRevision(List.of(TreePath.of("/export"))), children)
                         .revision())
                 .hasValue(revision);
         assertThat(children.values().stream().sorted().toList())
@@ -240,7 +241,7 @@ class ClusterLoadIT {
                 });
             }
         };
-        assertThatThrownBy(() -> client.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/export"))), compacting))
+        assertThatThrownBy(() -> client.keys().walk(Walk.atOneRevision(List.of(TreePath.of("/export"))), compacting))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
@@ -261,7 +262,7 @@ class ClusterLoadIT {
                 super.received(total);
             }
         };
-        client.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/heavy"))), children);
+        client.keys().walk(Walk.atOneRevision(List.of(TreePath.of("/heavy"))), children);
         assertThat(children.nodes).hasSize(20);
     }
 
@@ -277,7 +278,7 @@ class ClusterLoadIT {
     @EnumSource
     void watchSendsNoExtraRequestsForLeasedPuts(Kind kind) throws Exception {
         connect(kind);
-        try (WatchStream watch = client.follow(TreePath.of("/leased"), 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.of("/leased"), 0)) {
             requests.set(0);
             for (int i = 0; i < 10; i++) {
                 long lease = KeyExpirations.grant(writer.calls(), 600);
@@ -297,7 +298,7 @@ class ClusterLoadIT {
         List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
         put(keys);
         list("/queue", new Children(false));
-        try (WatchStream watch = client.follow(TreePath.of("/queue"), 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.of("/queue"), 0)) {
             requests.set(0);
             for (String key : keys) {
                 Writes.applied(writer, Write.delete(TreePath.of(key).key()));
@@ -316,7 +317,7 @@ class ClusterLoadIT {
         put(keys);
         list("/", new Children(false));
         list("/locks", new Children(false));
-        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
             for (String key : keys) {
                 Writes.applied(writer, Write.delete(TreePath.of(key).key()));
             }
@@ -412,7 +413,7 @@ class ClusterLoadIT {
         return events;
     }
 
-    private static class Children implements Listing, Scan.Sink {
+    private static class Children implements Listing, Scan.Sink<KeyRow> {
         final List<KeyNode> nodes = new ArrayList<>();
         final boolean wantsValues;
         long bytes;

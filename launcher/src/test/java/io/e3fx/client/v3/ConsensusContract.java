@@ -75,7 +75,7 @@ interface ConsensusContract extends ContractPart {
             Writes.applied(servers().client(api, options()).via(follower), PUT);
         }
         ClusterClient v2 = servers().client(ApiVersion.V2, options()).via(follower);
-        try (WatchStream watch = v2.follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = v2.keys().follow(TreePath.ROOT, 0)) {
             servers().kill(leader);
             Endpoint next = servers().awaitLeader();
 

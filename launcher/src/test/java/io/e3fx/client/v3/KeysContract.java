@@ -104,7 +104,7 @@ interface KeysContract extends ContractPart {
                 .extracting(node -> node.path().toString())
                 .containsExactlyInAnyOrder("s:a", "s:b/c", "s");
         assertThat(list(client, directory.child("a")).nodes).hasSize(120);
-        try (WatchStream watch = client.follow(directory, 0)) {
+        try (WatchStream watch = client.keys().follow(directory, 0)) {
             Writes.applied(client, directory.child("a").deleteAll());
             put(client, "s:new", "4");
             List<String> events = new ArrayList<>();
@@ -177,7 +177,7 @@ interface KeysContract extends ContractPart {
         put(client, "/live/a", "1");
         list(client, "/");
         list(client, "/live");
-        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
             put(client, "/live/a/b", "2");
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/b");
@@ -191,7 +191,7 @@ interface KeysContract extends ContractPart {
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/");
         }
-        try (WatchStream again = client.follow(TreePath.of("/live"), first)) {
+        try (WatchStream again = client.keys().follow(TreePath.of("/live"), first)) {
             assertThat(nextEvent(again)).startsWith("CREATE /live");
         }
     }
@@ -203,7 +203,7 @@ interface KeysContract extends ContractPart {
         WriteEvent written = Writes.applied(client, Write.put(key.key(), Bytes.of("1"), Ttl.NONE));
         put(client, "/uncovered/below", "2");
         list(client, "/");
-        try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
             WriteEvent deleted =
                     Writes.applied(client, Write.delete(key.child("below").key()));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/below");
@@ -226,9 +226,9 @@ interface KeysContract extends ContractPart {
         put(client, "/exact/a/below", "2");
         requests.clear();
 
-        assertThat(client.keys().get(TreePath.of("/exact/a")).flatMap(KeyNode::value))
+        assertThat(client.keys().getAt(TreePath.of("/exact/a")).flatMap(KeyNode::value))
                 .contains(Bytes.of("1"));
-        assertThat(client.keys().get(TreePath.of("/exact"))).isEmpty();
+        assertThat(client.keys().getAt(TreePath.of("/exact"))).isEmpty();
         assertThat(requests).hasSize(2).noneMatch(body -> body.contains("range_end"));
     }
 
@@ -257,7 +257,7 @@ interface KeysContract extends ContractPart {
             assertThat(user.exists(TreePath.ROOT).value()).isTrue();
             assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
-            try (WatchStream watch = user.follow(TreePath.ROOT, 0)) {
+            try (WatchStream watch = user.keys().follow(TreePath.ROOT, 0)) {
                 Writes.applied(user, Write.put(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
                 assertThat(nextEvent(watch)).isEqualTo("CREATE /app/mine/b");
             }
@@ -293,7 +293,7 @@ interface KeysContract extends ContractPart {
         List<String> requests = new ArrayList<>();
         V3Client client = recording(requests);
         List<KeyNode> children = withValues(client, "/large");
-        try (WatchStream watch = client.follow(TreePath.of("/large"), 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.of("/large"), 0)) {
             Writes.applied(writer, TreePath.of("/large").deleteAll());
             for (KeyNode child : children.stream()
                     .sorted(Comparator.comparing(KeyNode::path))

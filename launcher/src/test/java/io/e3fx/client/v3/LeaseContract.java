@@ -38,7 +38,7 @@ interface LeaseContract extends ContractPart {
             assertThat(leases.ofKey(Key.of("/none"))).isEmpty();
             assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
 
-            try (WatchStream watch = client.follow(TreePath.ROOT, 0)) {
+            try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
                 leases.revoke(timed.id());
                 Event gone = watch.next().orElseThrow();
                 assertThat(gone.isDelete()).isTrue();

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,14 +30,14 @@ interface SubtreeContract extends ContractPart {
     default void listsEachReadableKeyOnce() throws Exception {
         try (V3Client root = connect()) {
             Collected none = new Collected();
-            root.keys().scan(Scan.below(TreePath.ROOT, true), none);
+            root.keys().walk(Walk.below(TreePath.ROOT, true), none);
             assertThat(none.nodes).isEmpty();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
             Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Collected all = new Collected();
-            root.keys().scan(Scan.below(TreePath.ROOT, true), all);
+            root.keys().walk(Walk.below(TreePath.ROOT, true), all);
             assertThat(all.nodes).noneMatch(DirectoryNode.class::isInstance);
             assertThat(all.tree(TreePath.ROOT))
                     .containsExactly(
@@ -57,20 +58,20 @@ interface SubtreeContract extends ContractPart {
                     .extracting(KeyNode::path)
                     .containsExactly(TreePath.of("/app/timed"));
             Collected below = new Collected();
-            root.keys().scan(Scan.below(TreePath.of("/app/b"), true), below);
+            root.keys().walk(Walk.below(TreePath.of("/app/b"), true), below);
             assertThat(below.tree(TreePath.of("/app/b"))).containsExactly("/app/b/c/", "/app/b/c/d");
 
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
                 Collected mine = new Collected();
-                Scan.Coverage coverage = user.keys().scan(Scan.below(TreePath.ROOT, true), mine);
+                Scan.Coverage coverage = user.keys().walk(Walk.below(TreePath.ROOT, true), mine);
                 assertThat(mine.tree(TreePath.ROOT)).containsExactly("/app/", "/app/mine/", "/app/mine/a");
                 assertThat(user.keys().revisions().orElseThrow().unreadable())
                         .isEqualTo(coverage.unreadable())
                         .extracting(Object::toString)
                         .containsExactly("[\"\", /app/mine/)", "[/app/mine0, \u2026)");
                 mine.nodes.clear();
-                user.keys().scan(Scan.atOneRevision(List.of(TreePath.of("/app"))), mine);
+                user.keys().walk(Walk.atOneRevision(List.of(TreePath.of("/app"))), mine);
                 assertThat(mine.names()).containsExactly("/app/mine/a");
                 assertThat(user.keys()
                                 .readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
@@ -95,7 +96,7 @@ interface SubtreeContract extends ContractPart {
                     super.entry(entry);
                 }
             };
-            client.keys().scan(Scan.below(TreePath.of("/many"), true), listed);
+            client.keys().walk(Walk.below(TreePath.of("/many"), true), listed);
             assertThat(listed.names())
                     .isEqualTo(IntStream.range(0, 150)
                             .mapToObj("/many/%03d"::formatted)

@@ -16,6 +16,7 @@ import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Viewing;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
@@ -226,9 +227,7 @@ final class EditTransitions {
             case WriteOutcome.Conflict(var _, var current) ->
                 written.conflictText()
                         .map(text -> notSaved(saving, new Note.GuardFailed(text)))
-                        .orElseGet(() -> conflict(
-                                saving,
-                                current.map(now -> KeyNode.of(saving.base().path(), now))));
+                        .orElseGet(() -> conflict(saving, current));
             case WriteOutcome.Rejected(var failure) -> notSaved(saving, new Note.Failed(failure));
             case WriteOutcome.Unknown(var failure) -> new Resolving(saving.base(), saving.draft(), failure.details());
         };
@@ -238,18 +237,19 @@ final class EditTransitions {
      * Handles a save conflict by comparing the draft with the entry that the server returned. If that entry is
      * incomplete (it lacks a lease's TTL, for example) or may be stale, the key is read again first.
      */
-    private static EditState conflict(Saving saving, Optional<KeyNode> current) {
+    private static EditState conflict(Saving saving, Optional<Stored> current) {
         Comparing comparing = new Comparing(saving.base(), saving.draft());
         boolean isIncomplete = current.filter(
                         node -> node.lease() != 0 || node.value().isEmpty())
                 .isPresent();
         boolean mayBeStale = saving.theirs() instanceof Theirs.Changed(KeyNode seen)
-                && seen.modRevision() > current.map(KeyNode::modRevision).orElse(0L);
+                && seen.modRevision() > current.map(Stored::modRevision).orElse(0L);
         if (isIncomplete || mayBeStale || saving.theirs() instanceof Theirs.Removed) {
             return comparing;
         }
         TreePath key = saving.base().path();
-        return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notFound(comparing, key));
+        return current.map(node -> compared(comparing, KeyNode.of(key, node)))
+                .orElseGet(() -> notFound(comparing, key));
     }
 
     private static EditState saved(Saving saving, KeyNode node) {

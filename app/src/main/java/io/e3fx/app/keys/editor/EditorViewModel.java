@@ -12,6 +12,7 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
@@ -339,13 +340,13 @@ public final class EditorViewModel {
 
     /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
     private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
-        Optional<KeyNode> current = access.get(base.path());
+        Optional<Stored> current = access.get(base.path().key());
         boolean isSame = current.filter(now ->
                         now.modRevision() == base.modRevision() && now.value().equals(base.value()))
                 .isPresent();
         return isSame
                 ? Optional.empty()
-                : Optional.of(new WriteOutcome.Conflict(base.path().key(), current.map(KeyNode::stored)));
+                : Optional.of(new WriteOutcome.Conflict(base.path().key(), current));
     }
 
     /** Applies watch updates. */
@@ -410,7 +411,7 @@ public final class EditorViewModel {
             return;
         }
         var _ = background.request(
-                () -> hasDraft ? access.get(key) : from.keys().findInTree(key),
+                () -> hasDraft ? access.getAt(key) : from.keys().findInTree(key),
                 current ->
                         done.accept(current.map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
                 failure -> done.accept(new Input.NotRead(key, failure)));

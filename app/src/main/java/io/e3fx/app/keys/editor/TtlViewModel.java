@@ -103,7 +103,8 @@ public final class TtlViewModel {
 
     /** Attaches the key to an existing lease. */
     public void attachTo(long lease) {
-        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(node, TtlRequests.attachTo(lease, node)));
+        shown.filter(node -> node.lease() != lease)
+                .ifPresent(node -> send(node, TtlRequests.attachTo(lease, node.stored())));
     }
 
     /** Adds to the remaining TTL; does nothing to a permanent key. */
@@ -116,18 +117,18 @@ public final class TtlViewModel {
             if (TtlRequests.sendsLostBytes(node)) {
                 outcome.set(new Outcome.LostBytes());
             } else {
-                send(node, TtlRequests.remove(node));
+                send(node, TtlRequests.remove(node.stored()));
             }
         });
     }
 
     private void change(KeyNode node, Duration time, Notice notice) {
         if (notice == Notice.QUIET) {
-            send(node, TtlRequests.refresh(node, time));
+            send(node, TtlRequests.refresh(node.stored(), time));
         } else if (TtlRequests.sendsLostBytes(node)) {
             outcome.set(new Outcome.LostBytes());
         } else {
-            send(node, TtlRequests.set(node, time));
+            send(node, TtlRequests.set(node.stored(), time));
         }
     }
 

@@ -120,7 +120,7 @@ final class ChangeLog {
     }
 
     private long count(long revision) throws EtcdException, InterruptedException {
-        return store.keysAt(revision).countBelow(top).count().keys();
+        return store.keysAt(revision).count(top.ranges()).count().keys();
     }
 
     /** Reads {@code needed} revisions regardless of the cost, up to a limit that doubles with each read. */

@@ -5,6 +5,7 @@ import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.Losses;
@@ -49,7 +50,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
 
     /** Compares with a snapshot's earlier revision. Reads the TTLs separately, to replace leases that are gone. */
     private Differences compareSnapshotRevision(Planner planner) throws EtcdException, InterruptedException {
-        Subtree.Bounds bounds = OperationCommands.limits().planned();
+        ReadBounds bounds = OperationCommands.limits().planned();
         List<Subtree> sources = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;

@@ -27,13 +27,13 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.TtlRequests;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
@@ -186,7 +186,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         List<EtcdException> failures = new ArrayList<>();
         for (TreePath path : paths) {
             try {
-                (path.isOwn() ? access.get(path.plain()) : access.findInTree(path)).ifPresent(nodes::add);
+                (path.isOwn() ? access.getAt(path.plain()) : access.findInTree(path)).ifPresent(nodes::add);
             } catch (EtcdException failure) {
                 failures.add(failure);
             }
@@ -337,7 +337,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
             var _ = context.background()
                     .request(
-                            () -> TtlRequests.firstExpiring(access, paths),
+                            () -> ExpiringKeys.find(access, paths),
                             expiring -> askTtl(paths, expiring.isPossible()),
                             failure -> host.warn(context.failureMessages().apply(failure)));
         }

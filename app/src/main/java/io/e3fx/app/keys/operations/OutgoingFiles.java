@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
@@ -27,7 +28,7 @@ import java.util.Set;
 public final class OutgoingFiles {
 
     /** Keeps the data small enough to be written to disk during a drag. */
-    static final Subtree.Bounds BOUNDS = new Subtree.Bounds(200, 4L * 1024 * 1024);
+    static final ReadBounds BOUNDS = new ReadBounds(200, 4L * 1024 * 1024);
 
     private final Path folder;
     private final List<Path> roots = new ArrayList<>();

@@ -2,14 +2,15 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,9 +139,9 @@ final class NameCache {
             if (known.isPresent()) {
                 return known.get();
             }
-            Scan.Coverage seen = keys.scan(
-                    keys.revisions().isPresent() ? Scan.names(directory.prefix(), after) : Scan.below(directory, false),
-                    this);
+            Scan.Coverage seen = keys.revisions().isPresent()
+                    ? keys.scan(Scan.names(directory.prefix(), after), compose(entry -> KeyRow.of(entry, separator)))
+                    : keys.walk(Walk.below(directory, false), this);
             complete(id, seen);
             return seen;
         }

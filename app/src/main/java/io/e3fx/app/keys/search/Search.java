@@ -5,15 +5,18 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -127,7 +130,7 @@ final class Search implements TreeSink {
     End run(KeyAccess keys, NameCache names) throws EtcdException, InterruptedException {
         return read(
                 keys,
-                () -> (query.wantsValues() ? keys.scan(Scan.below(directory, true), this) : names.scan(this))
+                () -> (query.wantsValues() ? keys.walk(Walk.below(directory, true), this) : names.scan(this))
                         .unreadable()
                         .size());
     }
@@ -149,7 +152,7 @@ final class Search implements TreeSink {
         maxKeys = limit;
         End end = read(
                 keys,
-                () -> keys.scan(Scan.names(start, Bytes.EMPTY), this)
+                () -> keys.scan(Scan.names(start, Bytes.EMPTY), compose(entry -> KeyRow.of(entry, query.separator())))
                         .unreadable()
                         .size());
         hasAllSegments = end instanceof End.Done;
@@ -314,20 +317,20 @@ final class Search implements TreeSink {
     }
 
     /** Finds the completions after the first page, skipping the contents of each directory. */
-    private final class Siblings implements Scan.Sink {
+    private final class Siblings implements Scan.Sink<KeyEntry> {
         private static final Bytes HIGHEST_BYTE = Bytes.of(new byte[] {-1});
         private Bytes after = Bytes.EMPTY;
         private long walkedKeys;
 
         /** Reads all remaining completions. Returns false if a limit stopped the read early. */
         boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
-            List<TreePath> paths = List.of(TreePath.of(prefix.orElseThrow(), query.separator()));
+            KeyRange range = KeyRange.withPrefix(prefix.orElseThrow());
             for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {
                 after = lastSubdirectory()
                         .map(skipped -> skipped.prefix().concat(HIGHEST_BYTE))
                         .filter(end -> end.compareTo(last) > 0)
                         .orElse(last);
-                Scan rest = new Scan(paths, Scan.Mode.PREFIX_IN_SMALL_PAGES, false, after);
+                Scan rest = new Scan(range, /* hasSmallPages= */ true, /* wantsValues= */ false, after);
                 End end = read(keys, () -> keys.scan(rest, this).unreadable().size());
                 if (!(end instanceof End.FirstPage)) {
                     return end instanceof End.Done;
@@ -338,9 +341,9 @@ final class Search implements TreeSink {
         }
 
         @Override
-        public void entry(KeyRow entry) {
-            last = entry.path().bytes();
-            match(lastSubdirectory().<KeyNode>map(DirectoryNode::new).orElse(entry));
+        public void entry(KeyEntry entry) {
+            last = entry.key().bytes();
+            match(lastSubdirectory().<KeyNode>map(DirectoryNode::new).orElse(KeyRow.of(entry, query.separator())));
         }
 
         @Override

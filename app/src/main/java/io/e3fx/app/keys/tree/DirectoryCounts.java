@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -201,12 +202,12 @@ public final class DirectoryCounts {
         KeyAccess keys = source.get();
         Instant start = now();
         var _ = background.request(
-                () -> Map.entry(keys.countBelow(directory), Duration.between(start, now())),
+                () -> Map.entry(keys.count(directory.ranges()), Duration.between(start, now())),
                 result -> counted(state, result.getKey(), result.getValue()),
                 failure -> failed(state, failure, Duration.between(start, now())));
     }
 
-    private void counted(State state, KeyAccess.Counted result, Duration took) {
+    private void counted(State state, KeyValues.Counted result, Duration took) {
         int firstFactor = result.count().keys() < FEW_KEYS && !isV2() ? 1 : FIRST_PAUSE_FACTOR;
         Duration wait = took.multipliedBy(state.due.equals(Instant.MIN) ? firstFactor : RECOUNT_PAUSE_FACTOR);
         state.count = Optional.of(result.count());

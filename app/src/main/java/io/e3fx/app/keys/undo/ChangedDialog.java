@@ -8,7 +8,6 @@ import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
@@ -26,13 +25,12 @@ final class ChangedDialog {
                 texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
-        TreePath path = page.cluster().access().locate(changed.key());
         Form form = page.form(Icon.WARNING, "changes.conflict");
         form.widen();
         form.onClosed(comparison::close);
-        form.add(Nodes.label(path.toString(), "dialog-path"))
+        form.add(Nodes.label(page.cluster().access().display(changed.key()), "dialog-path"))
                 .add(comparison)
-                .confirm(() -> page.cluster().keys().reveal(path));
+                .confirm(() -> ChangesTool.reveal(page, changed.key()));
     }
 
     private static Bytes value(Optional<Stored> node) {

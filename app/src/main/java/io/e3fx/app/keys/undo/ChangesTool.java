@@ -18,7 +18,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.text.UndoableText;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
@@ -159,8 +161,21 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
 
     @Override
     public void open(Change change) {
-        TreePath path = page.cluster().access().locate(change.key());
-        page.cluster().keys().reveal(change.kind() == Change.Kind.DIRECTORY_DELETED ? path.plain() : path);
+        if (change.kind() == Change.Kind.DIRECTORY_DELETED) {
+            page.cluster().keys().reveal(page.session().access().path(change.key()));
+        } else {
+            reveal(page, change.key());
+        }
+    }
+
+    /** Selects the row of a key, or its last known place if the cluster cannot be read. */
+    static void reveal(Page page, Key key) {
+        KeyAccess access = page.cluster().access();
+        Consumer<TreePath> reveal = page.cluster().keys()::reveal;
+        page.scope()
+                .add(page.context()
+                        .background()
+                        .request(() -> access.findPath(key), reveal, _ -> reveal.accept(access.locate(key))));
     }
 
     @Override

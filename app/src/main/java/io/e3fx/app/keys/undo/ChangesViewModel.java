@@ -79,7 +79,10 @@ public final class ChangesViewModel {
                 journalHolder,
                 limits,
                 clock,
-                event -> background.mailbox().post(() -> silent.accept(event)),
+                event -> background
+                        .mailbox()
+                        .post(() -> silent.accept(
+                                Event.of(cluster.locate(event.node().key()), event))),
                 own);
     }
 

@@ -23,7 +23,7 @@ public final class FirstChild extends RuntimeException implements Listing {
         FirstChild found = new FirstChild();
         try {
             if (client.keys().list(directory, found).node().isEmpty()) {
-                throw RejectedException.notFound(directory.key());
+                throw RejectedException.notFound(directory.toString());
             }
         } catch (FirstChild enough) {
             return enough.child;

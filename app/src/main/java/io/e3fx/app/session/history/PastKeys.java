@@ -2,12 +2,12 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyHistory.Coverage;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ import java.util.function.LongConsumer;
 public final class PastKeys {
 
     /** Limits a result to the newest changes; a longer list would be impractical to read. */
-    private static final Subtree.Bounds BOUNDS = new Subtree.Bounds(10_000, 16L << 20);
+    private static final ReadBounds BOUNDS = new ReadBounds(10_000, 16L << 20);
 
     /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
     public static final int MAX_DELETED_KEYS = 250_000;
@@ -100,7 +100,7 @@ public final class PastKeys {
         });
         if (newest.changes.isEmpty()) {
             // The key has not changed in the searched revisions.
-            keys.get(key).filter(now -> now.value().isPresent()).ifPresent(now -> newest.add(version(now)));
+            keys.getAt(key).filter(now -> now.value().isPresent()).ifPresent(now -> newest.add(version(now)));
         }
         return newest.found(coverage);
     }
@@ -163,8 +163,8 @@ public final class PastKeys {
         }
 
         private static long size(Event event) {
-            return Subtree.valueBytes(event.node())
-                    + event.prevNode().map(Subtree::valueBytes).orElse(0L);
+            return event.node().valueBytes()
+                    + event.prevNode().map(KeyNode::valueBytes).orElse(0L);
         }
     }
 }

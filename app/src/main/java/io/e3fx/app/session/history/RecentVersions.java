@@ -3,7 +3,6 @@ package io.e3fx.app.session.history;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.Subtree;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,7 +88,7 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
             return new RecentVersions(versions, End.CREATED);
         }
         boolean isFull = versions.size() == MAX_VERSIONS
-                || versions.stream().mapToLong(Subtree::valueBytes).sum() >= MAX_VALUE_BYTES;
+                || versions.stream().mapToLong(KeyEntry::valueBytes).sum() >= MAX_VALUE_BYTES;
         return new RecentVersions(versions, isFull ? End.LIMIT : End.PENDING);
     }
 }

@@ -212,13 +212,13 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         ClusterClient member = client.via(confirmed.endpoint());
         long newestIndex = confirmed.etcdIndex().orElse(0);
         try {
-            return read(member.follow(directory, nextIndex), newestIndex);
+            return read(member.keys().follow(directory, nextIndex), newestIndex);
         } catch (RejectedException rejected) {
             if (nextIndex == 0 || !rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
             nextIndex = 0;
-            return read(member.follow(directory, nextIndex), newestIndex);
+            return read(member.keys().follow(directory, nextIndex), newestIndex);
         }
     }
 

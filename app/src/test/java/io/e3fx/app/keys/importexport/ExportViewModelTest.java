@@ -11,10 +11,12 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.client.v2.DirectoryWalk;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
@@ -148,8 +150,8 @@ class ExportViewModelTest {
             }
 
             @Override
-            public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-                return new DirectoryWalk(this).read(scan, sink);
+            public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
+                return new DirectoryWalk(this).read(walk, sink);
             }
         };
         ExportViewModel retried = model(listingTwice);

@@ -115,7 +115,7 @@ class PastKeysTest {
     /** A keyspace with at most one key. */
     private final class OneKey extends UnsupportedKeys {
         @Override
-        public Optional<KeyNode> get(TreePath key) {
+        public Optional<KeyNode> getAt(TreePath key) {
             return now;
         }
     }

@@ -1,17 +1,15 @@
 package io.e3fx.client.cluster;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.WatchStream;
 import java.util.List;
 
 /**
@@ -44,15 +42,6 @@ public interface ClusterClient extends AutoCloseable {
     KeyAccess keys();
 
     /**
-     * Watches a directory recursively. The caller closes the stream.
-     *
-     * @param since the first index to report; 0 for only future changes
-     * @throws RejectedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
-     *     longer in the history
-     */
-    WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException;
-
-    /**
      * Finds a member with quorum by a linearizable read. The reply's {@code etcdIndex} is current, and later responses
      * from that member are at least as recent.
      *
@@ -80,10 +69,10 @@ public interface ClusterClient extends AutoCloseable {
     long newestIndex(TreePath directory) throws EtcdException, InterruptedException;
 
     /**
-     * Counts the readable keys below a directory at one member, without a quorum. Expensive: v3 walks the index of the whole
-     * range, and v2 lists up to a limit. The count includes all changes up to the reply's {@code etcdIndex}.
+     * Counts the readable keys of a range at one member, without a quorum. Expensive: v3 walks the index of the whole
+     * range, and v2 lists a directory up to a limit. The count includes all changes up to the reply's {@code etcdIndex}.
      */
-    Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException;
+    Reply<KeyCount> count(KeyRange range) throws EtcdException, InterruptedException;
 
     /** Returns access to users and roles, valid until this client is closed. */
     AccountAccess accounts();

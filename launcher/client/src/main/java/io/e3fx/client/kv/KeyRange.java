@@ -9,13 +9,27 @@ import io.e3fx.client.Key;
  * @param end the first key after the range; empty if the range has no upper bound
  */
 public record KeyRange(Bytes from, Bytes end) {
+    public static KeyRange of(Key key) {
+        return new KeyRange(key.bytes(), key.bytes().concat(Bytes.of(new byte[1])));
+    }
+
+    public static KeyRange withPrefix(Bytes prefix) {
+        byte[] end = prefix.toArray();
+        for (int i = end.length - 1; i >= 0; i--) {
+            if (++end[i] != 0) {
+                return new KeyRange(prefix, Bytes.of(end).slice(0, i + 1));
+            }
+        }
+        return new KeyRange(prefix, Bytes.EMPTY);
+    }
+
     public boolean contains(Key key) {
         return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
     }
 
     /** Whether the range contains only the key {@link #from}. */
     public boolean isSingleKey() {
-        return end.equals(from.concat(Bytes.of(new byte[1])));
+        return equals(of(new Key(from)));
     }
 
     /** A single key, or the bounds as {@code etcdctl role get} prints them. */

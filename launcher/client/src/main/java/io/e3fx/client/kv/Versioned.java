@@ -51,4 +51,9 @@ public interface Versioned {
                 ? new Ttl.OnLease(lease())
                 : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
     }
+
+    /** Returns the size of the value; 0 if there is none. */
+    default long valueBytes() {
+        return value().map(Bytes::size).orElse(0);
+    }
 }

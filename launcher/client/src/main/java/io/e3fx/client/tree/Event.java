@@ -19,7 +19,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         this(type, label, node, prevNode, node.modRevision());
     }
 
-    /** Places the effect of a write in the tree. The path must be that of the written key. */
+    /** Places the effect of a write in the tree. */
     public static Event of(TreePath path, WriteEvent written) {
         return new Event(
                 written.type(),

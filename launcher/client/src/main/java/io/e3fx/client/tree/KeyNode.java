@@ -7,9 +7,11 @@ import io.e3fx.client.kv.Versioned;
 /** A key or a directory at its place in the key tree. Immutable. */
 public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode {
 
-    /** Places an entry or a directory in the tree. The path must be that of its key. */
+    /** Places an entry or a directory in the tree. The path may differ from its key, because v2 resolves dot segments. */
     static KeyNode of(TreePath path, Stored stored) {
-        return stored instanceof DirectoryNode directory ? directory.at(path) : new KeyRow(path, (KeyEntry) stored);
+        return stored instanceof DirectoryNode directory
+                ? directory.at(path)
+                : new KeyRow(path, ((KeyEntry) stored).at(path.key()));
     }
 
     TreePath path();

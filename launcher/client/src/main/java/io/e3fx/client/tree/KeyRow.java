@@ -27,6 +27,11 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
         this(path, new KeyEntry(path.key(), value, expiration, ttl, modRevision, createRevision));
     }
 
+    /** Places an entry at its plain path, which is never that of an own key. */
+    public static KeyRow of(KeyEntry entry, char separator) {
+        return new KeyRow(TreePath.of(entry.key().bytes(), separator), entry);
+    }
+
     @Override
     public Stored stored() {
         return entry;

@@ -1,9 +1,7 @@
 package io.e3fx.client.tree;
 
-import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Versioned;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,27 +10,6 @@ import java.util.stream.Stream;
  * more than its keys. Immutable.
  */
 public interface Subtree {
-    /**
-     * Limits on a read.
-     *
-     * @param maxNodes the maximum number of nodes that the store lists
-     * @param maxValueBytes the maximum total size of the values
-     */
-    record Bounds(int maxNodes, long maxValueBytes) {
-        public Bounds {
-            if (maxNodes < 1 || maxValueBytes < 1) {
-                throw new IllegalArgumentException("bounds must be positive");
-            }
-        }
-
-        /** Throws if entries of this number and size exceed the bounds. */
-        public void check(int nodes, long valueBytes) throws TooLargeException {
-            if (nodes > maxNodes || valueBytes > maxValueBytes) {
-                throw new TooLargeException(nodes);
-            }
-        }
-    }
-
     record Flat(List<KeyRow> keys, List<KeyRange> unreadable) implements Subtree {
         public Flat {
             keys = List.copyOf(keys);
@@ -78,11 +55,6 @@ public interface Subtree {
     }
 
     default long valueBytes() {
-        return keys().stream().mapToLong(Subtree::valueBytes).sum();
-    }
-
-    /** Returns the size of the node's value; 0 if it has none. */
-    static long valueBytes(Versioned node) {
-        return node.value().map(value -> (long) value.size()).orElse(0L);
+        return keys().stream().mapToLong(KeyRow::valueBytes).sum();
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.client.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,8 +65,13 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
 
     /** Returns the directory that the write deletes; the inverse of {@link #deleteAll}. */
     public static TreePath deletedBy(Write.DeletePrefix delete) {
-        byte[] prefix = delete.prefix().toArray();
-        return prefix.length == 0 ? ROOT : of(delete.key().bytes(), (char) prefix[prefix.length - 1]);
+        return ofPrefix(delete.prefix());
+    }
+
+    /** The inverse of {@link #prefix}. */
+    public static TreePath ofPrefix(Bytes prefix) {
+        int last = prefix.size() - 1;
+        return prefix.isEmpty() ? ROOT : of(prefix.slice(0, last), (char) prefix.toArray()[last]);
     }
 
     public Key key() {
@@ -88,6 +94,16 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
     /** Returns the prefix of all keys in this directory. */
     public Bytes prefix() {
         return isRoot() ? bytes : bytes.concat(Bytes.of(String.valueOf(separator)));
+    }
+
+    /** Returns the range of the keys below this directory, without its own key. */
+    public KeyRange range() {
+        return KeyRange.withPrefix(prefix());
+    }
+
+    /** Returns {@link #range}, and that of the own key unless this is the root. */
+    public List<KeyRange> ranges() {
+        return isRoot() ? List.of(range()) : List.of(range(), KeyRange.of(key()));
     }
 
     /** Returns this directory's own key: the key with the same name, which the tree lists inside the directory. */

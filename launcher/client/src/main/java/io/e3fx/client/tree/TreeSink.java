@@ -1,9 +1,10 @@
 package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Scan;
 
 /** A sink that also wants the directories of a store that has them. A v3 scan reports none. */
-public interface TreeSink extends Scan.Sink {
+public interface TreeSink extends Scan.Sink<KeyRow> {
     /** A fact about a v2 store that a scan cannot report as an entry. */
     enum Omission {
         EMPTY_DIRECTORY,
@@ -14,7 +15,7 @@ public interface TreeSink extends Scan.Sink {
 
     /**
      * Receives a v2 directory, so that a copy can recreate it. A subdirectory arrives before its contents. A directory
-     * in {@link Scan#paths} arrives after its children.
+     * in {@link Walk#paths} arrives after its children.
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 

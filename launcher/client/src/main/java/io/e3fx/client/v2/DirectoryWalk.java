@@ -4,16 +4,18 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Scans a v2 store depth first, with one directory per page. Subdirectories are visited from last to first, which is the order
- * of exported files; only {@link Scan.Mode#BELOW} visits them from first to last. Used once, by one thread.
+ * of exported files; only {@link Walk.Mode#BELOW} visits them from first to last. Used once, by one thread.
  */
 public final class DirectoryWalk {
     private final KeyAccess keys;
@@ -36,15 +38,13 @@ public final class DirectoryWalk {
         this.keys = keys;
     }
 
-    public Scan.Coverage read(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        if (scan.mode() == Scan.Mode.PREFIX_IN_SMALL_PAGES || scan.mode() == Scan.Mode.NAMES) {
-            throw new IllegalArgumentException("the v2 API cannot read by prefix");
-        }
-        for (TreePath top : scan.paths()) {
+    public Scan.Coverage read(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
+
+        for (TreePath top : walk.paths()) {
             Deque<TreePath> unread = new ArrayDeque<>(List.of(top));
             while (!unread.isEmpty()) {
                 TreePath next = unread.pop();
-                visit(next, next.equals(top), scan, sink).forEach(unread::push);
+                visit(next, next.equals(top), walk, sink).forEach(unread::push);
                 sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, unread.isEmpty()));
             }
         }
@@ -52,32 +52,32 @@ public final class DirectoryWalk {
     }
 
     /** Implements {@link KeyAccess#subtree}. Fails if any part is unreadable. */
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         SubtreeCollector collector = new SubtreeCollector(path, bounds, progress);
-        Scan.Coverage coverage = read(Scan.subtree(path), collector);
+        Scan.Coverage coverage = read(Walk.subtree(path), collector);
         DirectoryTree tree = new DirectoryTree(collector.existing(), coverage.omitsHiddenKeys());
         progress.accept(tree.listing().size());
         return hasListed ? tree : Subtree.of(tree.keys());
     }
 
     /** Returns the sink if it wants directories, and otherwise one that ignores them. */
-    private static TreeSink forDirectories(Scan.Sink sink) {
+    private static TreeSink forDirectories(Scan.Sink<KeyRow> sink) {
         return sink instanceof TreeSink tree ? tree : sink::entry;
     }
 
     /** Reports one node and its children. Returns the subdirectories in reverse visiting order. */
-    private List<TreePath> visit(TreePath path, boolean isTop, Scan scan, Scan.Sink sink)
+    private List<TreePath> visit(TreePath path, boolean isTop, Walk walk, Scan.Sink<KeyRow> sink)
             throws EtcdException, InterruptedException {
-        boolean isBelow = scan.mode() == Scan.Mode.BELOW;
-        Response response = new Response(sink, scan.wantsValues());
+        boolean isBelow = walk.mode() == Walk.Mode.BELOW;
+        Response response = new Response(sink, walk.wantsValues());
         Optional<KeyNode> node = list(path, response, isBelow);
         if (!isTop && !isBelow && node.filter(DirectoryNode.class::isInstance).isEmpty()) {
             forDirectories(sink).omitted(path, TreeSink.Omission.DELETED);
         }
         if (node.isEmpty()) {
             if (isTop && !isBelow) {
-                throw RejectedException.notFound(path.key());
+                throw RejectedException.notFound(path.toString());
             }
             response.begin();
         } else if (node.get() instanceof DirectoryNode directory) {
@@ -129,12 +129,12 @@ public final class DirectoryWalk {
     }
 
     private static final class Response implements Listing {
-        private final Scan.Sink sink;
+        private final Scan.Sink<KeyRow> sink;
         private final boolean wantsValues;
         private final List<TreePath> directories = new ArrayList<>();
         private boolean isEmpty = true;
 
-        Response(Scan.Sink sink, boolean wantsValues) {
+        Response(Scan.Sink<KeyRow> sink, boolean wantsValues) {
             this.sink = sink;
             this.wantsValues = wantsValues;
         }

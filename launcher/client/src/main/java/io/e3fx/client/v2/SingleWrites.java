@@ -1,11 +1,11 @@
 package io.e3fx.client.v2;
 
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ final class SingleWrites {
 
     private record Step(int groupIndex, Write write) {}
 
-    private final KeyAccess keys;
+    private final KeyValues keys;
 
     private final BooleanSupplier isStopped;
     private final Mutation.Listener listener;
@@ -39,7 +39,7 @@ final class SingleWrites {
     /** The directories that still contain something that was to be deleted. */
     private final Set<TreePath> occupied = ConcurrentHashMap.newKeySet();
 
-    SingleWrites(KeyAccess keys, BooleanSupplier isStopped, Mutation.Listener listener) {
+    SingleWrites(KeyValues keys, BooleanSupplier isStopped, Mutation.Listener listener) {
         this.keys = keys;
         this.isStopped = isStopped;
         this.listener = listener;

@@ -1,12 +1,11 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
-import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.Subtree.Bounds;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import java.util.ArrayList;
@@ -18,14 +17,14 @@ import java.util.function.IntConsumer;
 /** Collects the keys and directories of a walk, within bounds. Used once, by one thread. */
 final class SubtreeCollector implements TreeSink {
     private final TreePath top;
-    private final Bounds bounds;
+    private final ReadBounds bounds;
     private final IntConsumer progress;
     private final List<KeyNode> nodes = new ArrayList<>();
     private final Set<TreePath> deleted = new HashSet<>();
     private long valueBytes;
     private int pageStart;
 
-    SubtreeCollector(TreePath top, Bounds bounds, IntConsumer progress) {
+    SubtreeCollector(TreePath top, ReadBounds bounds, IntConsumer progress) {
         this.top = top;
         this.bounds = bounds;
         this.progress = progress;
@@ -46,7 +45,7 @@ final class SubtreeCollector implements TreeSink {
 
     private void add(KeyNode node) throws TooLargeException {
         nodes.add(node);
-        valueBytes += Subtree.valueBytes(node);
+        valueBytes += node.valueBytes();
         bounds.check(nodes.size(), valueBytes);
     }
 
@@ -66,7 +65,7 @@ final class SubtreeCollector implements TreeSink {
     @Override
     public void pageDiscarded() {
         while (nodes.size() > pageStart) {
-            valueBytes -= Subtree.valueBytes(nodes.removeLast());
+            valueBytes -= nodes.removeLast().valueBytes();
         }
     }
 

@@ -21,6 +21,7 @@ import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Transport;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
@@ -154,7 +155,8 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException {
+    public Reply<KeyCount> count(KeyRange range) throws EtcdException, InterruptedException {
+        TreePath directory = V2Names.directory(range);
         Reply<Boolean> before = probe(directory);
         KeyCount count = new BoundedCount(via(before.endpoint())).count(directory);
         return before.map(_ -> count);
@@ -283,8 +285,7 @@ public final class V2Client implements ClusterClient {
         return new LongPoll(failover).await(watch);
     }
 
-    @Override
-    public WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException {
+    WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException {
         WatchStream stream = stream(Watch.subtree(TreePath.of(requestPath(directory))));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }

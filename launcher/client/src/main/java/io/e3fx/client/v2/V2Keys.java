@@ -11,8 +11,13 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -21,12 +26,13 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +61,8 @@ final class V2Keys implements KeyAccess {
 
     /** The same as {@link #findInTree}, because v2 reads keys and directories with the same request. */
     @Override
-    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
-        return findInTree(key);
+    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+        return findInTree(locate(key)).map(KeyNode::stored);
     }
 
     @Override
@@ -74,19 +80,35 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
+    public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         return new DirectoryWalk(this).subtree(path, bounds, progress);
     }
 
     @Override
-    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        return new DirectoryWalk(this).read(scan, sink);
+    public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
+        return new DirectoryWalk(this).read(walk, sink);
     }
 
     @Override
-    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
-        Reply<KeyCount> reply = client.count(directory);
+    public Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        if (!scan.after().isEmpty()) {
+            throw new IllegalArgumentException("the v2 API cannot resume a scan");
+        }
+        return walk(Walk.below(V2Names.directory(scan.range()), scan.wantsValues()), sink.compose(KeyRow::entry));
+    }
+
+    @Override
+    public WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException {
+        return client.follow(directory, since);
+    }
+
+    @Override
+    public Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException {
+        if (!V2Names.directory(ranges.getFirst()).ranges().containsAll(ranges)) {
+            throw new IllegalArgumentException("the v2 API cannot count the ranges " + ranges);
+        }
+        Reply<KeyCount> reply = client.count(ranges.getFirst());
         return new Counted(reply.value(), reply.etcdIndex().orElse(0));
     }
 
@@ -185,13 +207,10 @@ final class V2Keys implements KeyAccess {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
             }
             if (ErrorCode.of(error) == ErrorCode.COMPARE_FAILED) {
-                return Optional.of(
-                        new WriteOutcome.Conflict(key, get(locate(key)).map(KeyNode::stored)));
+                return Optional.of(new WriteOutcome.Conflict(key, get(key)));
             }
             if (ErrorCode.of(error) == ErrorCode.KEY_EXISTS) {
-                return get(locate(key))
-                        .map(KeyNode::stored)
-                        .map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
+                return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
             // The entry could not be read, so the caller reports the write's original error.

@@ -2,6 +2,7 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.TreePath;
 
 /** The v2 API's rules for names. */
@@ -33,5 +34,14 @@ public final class V2Names {
     /** Returns the only path of a v2 key: v2 has one separator and no own keys. */
     public static TreePath path(Key key) {
         return TreePath.of(key.bytes(), TreePath.SLASH);
+    }
+
+    /** Returns the directory whose contents are exactly this range. */
+    static TreePath directory(KeyRange range) {
+        TreePath directory = TreePath.ofPrefix(range.from());
+        if (!directory.range().equals(range)) {
+            throw new IllegalArgumentException("the v2 API cannot read the range " + range);
+        }
+        return directory;
     }
 }

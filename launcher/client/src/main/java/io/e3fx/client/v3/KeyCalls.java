@@ -1,9 +1,10 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.MessageJson;
@@ -20,25 +21,24 @@ public final class KeyCalls {
 
     private KeyCalls() {}
 
-    public static RawRequest read(TreePath path) {
-        return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(path.bytes())));
+    public static RawRequest read(Key key) {
+        return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())));
     }
 
-    /** Reads all keys below a directory. */
-    public static RawRequest readBelow(TreePath directory) {
-        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
-        return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
+    public static RawRequest read(KeyRange keys) {
+        ByteRange range = ByteRange.of(keys);
+        return request("kv/range", RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd()));
     }
 
-    /** Watches all keys below a directory, starting now. */
-    public static RawRequest watchBelow(TreePath directory) {
-        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+    /** Watches a range, starting now. */
+    public static RawRequest watch(KeyRange keys) {
+        ByteRange range = ByteRange.of(keys);
         return request(
                 "watch",
                 WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder()
-                                .setKey(below.key())
-                                .setRangeEnd(below.rangeEnd())));
+                                .setKey(range.key())
+                                .setRangeEnd(range.rangeEnd())));
     }
 
     /**

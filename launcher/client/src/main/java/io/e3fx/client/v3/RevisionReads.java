@@ -9,10 +9,10 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
-import io.e3fx.client.tree.Revisions.Changes;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.v3.range.PageCursor;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -45,10 +45,10 @@ final class RevisionReads {
 
     private final V3Calls calls;
     private final long revision;
-    private final Subtree.Bounds bounds;
+    private final ReadBounds bounds;
     private final Retries retries;
 
-    RevisionReads(V3Calls calls, long revision, Subtree.Bounds bounds, Retries retries) {
+    RevisionReads(V3Calls calls, long revision, ReadBounds bounds, Retries retries) {
         this.calls = calls;
         this.revision = revision;
         this.bounds = bounds;

@@ -14,6 +14,7 @@ import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
@@ -23,16 +24,14 @@ import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
-import io.e3fx.client.tree.WatchStream;
-import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
-import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.tree.ChangeStream;
+import io.e3fx.client.v3.tree.PastChanges;
 import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
@@ -141,7 +140,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public KeyAccess keys() {
-        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
+        return new V3Tree(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
     }
 
     /**
@@ -149,7 +148,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * permissionsChanged} if they have changed.
      */
     public KeyAccess keys(TreePath top, Runnable permissionsChanged) {
-        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
+        return new V3Tree(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
     }
 
     /**
@@ -170,26 +169,6 @@ public final class V3Client implements ClusterClient, KeyHistory {
         Reply<?> now = calls.call(V3Method.RANGE, calls.query());
         // Read from the member that reported the current revision, because another one may lag.
         return new PastChanges(calls.via(now.endpoint()), place, now.etcdIndex().orElse(0), maxRevisions, sink).read();
-    }
-
-    @Override
-    public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
-        List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
-        if (since > 0 && readable.size() > 1) {
-            // Ranges are watched independently, so the last event of one range is not a safe resume point for the
-            // others.
-            throw GrpcErrors.rejected(
-                    Reason.COMPACTED,
-                    "A watch on multiple ranges cannot be resumed",
-                    path,
-                    since,
-                    endpoints().getFirst());
-        }
-        long first = since > 0
-                ? since
-                : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-        RangeWatch watch = RangeWatch.open(calls, readable, Watch.subtree(path), first);
-        return new ChangeStream(calls, directories, watch, readable.equals(List.of(ByteRange.ALL)));
     }
 
     @Override
@@ -305,7 +284,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     @Override
     public Reply<Boolean> exists(TreePath path) throws EtcdException, InterruptedException {
         boolean isRoot = path.isRoot();
-        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
+        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.of(path.range()));
         RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
             probe.setKey(below.getFirst().key())
@@ -332,11 +311,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public Reply<KeyCount> count(TreePath directory) throws EtcdException, InterruptedException {
+    public Reply<KeyCount> count(KeyRange counted) throws EtcdException, InterruptedException {
         Reply<Boolean> before = exists(TreePath.ROOT);
         V3Calls member = calls.via(before.endpoint());
         long keys = 0;
-        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        ByteRange below = ByteRange.of(counted);
         List<ByteRange> readable = calls.readableOf(below);
         for (ByteRange range : readable) {
             RangeRequest request = RangeRequest.newBuilder()

@@ -1,31 +1,26 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Scan;
-import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
-import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -33,10 +28,6 @@ import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.tree.ChangeStream;
-import io.e3fx.client.v3.tree.DirectoryRead;
-import io.e3fx.client.v3.tree.PathRead;
-import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -46,53 +37,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 
 /** Reads keys by ranges and writes them in guarded transactions. Thread-safe. */
-final class V3Keys implements KeyAccess, Revisions {
-    private final V3Client client;
-    private final V3Calls calls;
-    /** Receives the listed directories; {@link ChangeStream} reports their changes. */
-    private final Set<TreePath> directories;
+sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
+    final V3Client client;
+    final V3Calls calls;
+    final Retries retries;
 
-    private final Retries retries;
-
-    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(TreePath, Runnable)}. */
-    private final Optional<TreePath> top;
-
-    private final Runnable permissionsChanged;
-
-    V3Keys(
-            V3Client client,
-            Set<TreePath> directories,
-            Retries retries,
-            Optional<TreePath> top,
-            Runnable permissionsChanged) {
-        this.top = top;
-        this.permissionsChanged = permissionsChanged;
+    V3Keys(V3Client client, Retries retries) {
         this.client = client;
         this.calls = client.calls();
-        this.directories = directories;
         this.retries = retries;
     }
 
     @Override
-    public KeyAccess withRetries(BooleanSupplier isCancelled) {
-        return new V3Keys(
-                client, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
-    }
-
-    @Override
-    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
+    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(key.bytes());
         return retries.read(() -> {
             if (calls.readableOf(ByteRange.only(name)).isEmpty()) {
                 throw GrpcErrors.rejected(
                         Reason.PERMISSION_DENIED,
                         "permission denied",
-                        key,
+                        key.toString(calls.separator()),
                         0,
                         client.endpoints().getFirst());
             }
@@ -100,70 +67,25 @@ final class V3Keys implements KeyAccess, Revisions {
                     new RangeReader(calls, 0).read(RangeRequest.newBuilder().setKey(name));
             return found.getKvsCount() == 0
                     ? Optional.empty()
-                    : Optional.of(new KeyRow(
-                            key, new KeyExpirations(calls).withTtl(Pairs.withValue(key.key(), found.getKvs(0)))));
+                    : Optional.of(new KeyExpirations(calls).withTtl(Pairs.withValue(key, found.getKvs(0))));
         });
     }
 
     @Override
-    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
-        return retries.read(() -> {
-            if (top.equals(Optional.of(directory)) && client.refreshPermissions()) {
-                permissionsChanged.run();
-            }
-            return DirectoryRead.list(calls, directory, listing, directories);
-        });
+    public Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        return new RangeScan(calls, retries).read(scan, sink);
     }
 
     @Override
-    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        RangeScan ranges = new RangeScan(calls, retries);
-        if (scan.mode() == Scan.Mode.ONE_REVISION) {
-            ranges.pin();
-        }
-        for (TreePath path : scan.paths()) {
-            PathRead read = new PathRead(calls, ranges, path, scan.wantsValues(), sink);
-            switch (scan.mode()) {
-                case SUBTREE, ONE_REVISION -> read.subtree();
-                case BELOW -> read.below();
-                case PREFIX_IN_SMALL_PAGES -> read.prefix(Paging.SMALL, scan.after());
-                case NAMES -> read.prefix(Paging.NAMES, scan.after());
+    public Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException {
+        List<ByteRange> readable = new ArrayList<>();
+        KeyCount.Precision precision = KeyCount.Precision.EXACT;
+        for (KeyRange range : ranges) {
+            List<ByteRange> parts = calls.readableOf(ByteRange.of(range));
+            readable.addAll(parts);
+            if (!range.isSingleKey() && !ByteRange.of(range).without(parts).isEmpty()) {
+                precision = KeyCount.Precision.AT_LEAST;
             }
-        }
-        return ranges.coverage();
-    }
-
-    @Override
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
-            throws EtcdException, InterruptedException {
-        List<KeyRow> entries = new ArrayList<>();
-        Scan.Coverage coverage = scan(Scan.subtree(path), new Scan.Sink() {
-            private long valueBytes;
-
-            @Override
-            public void entry(KeyRow entry) throws TooLargeException {
-                entries.add(entry);
-                valueBytes += Subtree.valueBytes(entry);
-                bounds.check(entries.size(), valueBytes);
-            }
-
-            @Override
-            public void pageEnded(Scan.Page page) {
-                progress.accept(entries.size());
-            }
-        });
-        progress.accept(entries.size());
-        return new Subtree.Flat(entries, coverage.unreadable());
-    }
-
-    @Override
-    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
-        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
-        List<ByteRange> readable = new ArrayList<>(calls.readableOf(below));
-        KeyCount.Precision precision =
-                below.without(readable).isEmpty() ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST;
-        if (!directory.isRoot()) {
-            readable.addAll(calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes()))));
         }
         RangeReader reader = new RangeReader(calls, 0);
         List<RangeResponse> counts = reader.readAll(readable.stream()
@@ -209,11 +131,6 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public TreePath locate(Key key) {
-        return TreeNodes.locate(TreePath.of(key.bytes(), calls.separator()), directories, top);
-    }
-
-    @Override
     public Optional<Revisions> revisions() {
         return Optional.of(this);
     }
@@ -230,13 +147,15 @@ final class V3Keys implements KeyAccess, Revisions {
 
     @Override
     public long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException {
-        TreePath path = TreePath.deletedBy(delete);
-        return retries.read(() -> client.count(path).value().keys()
-                + (path.isRoot() ? 0 : readAllOnce(List.of(path.key())).size()));
+        return retries.read(
+                () -> client.count(KeyRange.withPrefix(delete.prefix())).value().keys()
+                        + (delete.prefix().isEmpty()
+                                ? 0
+                                : readAllOnce(List.of(delete.key())).size()));
     }
 
     @Override
-    public Changes deletedBy(Write.DeletePrefix delete, long revision, Subtree.Bounds bounds) {
+    public Changes deletedBy(Write.DeletePrefix delete, long revision, ReadBounds bounds) {
         try {
             return readsAt(revision, bounds).deletedBy(delete);
         } catch (InterruptedException _) {
@@ -245,7 +164,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public Changes changedBy(String path, String json, long revision, Subtree.Bounds bounds) {
+    public Changes changedBy(String path, String json, long revision, ReadBounds bounds) {
         try {
             return readsAt(revision, bounds).changedBy(RawRequest.parse("POST", path, Optional.of(json)));
         } catch (InterruptedException _) {
@@ -253,7 +172,7 @@ final class V3Keys implements KeyAccess, Revisions {
         }
     }
 
-    private RevisionReads readsAt(long revision, Subtree.Bounds bounds) {
+    private RevisionReads readsAt(long revision, ReadBounds bounds) {
         return new RevisionReads(calls, revision, bounds, retries);
     }
 
@@ -290,8 +209,9 @@ final class V3Keys implements KeyAccess, Revisions {
     private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
         while (true) {
             long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-            Key key = Pairs.key(Pairs.bytes(locate(write.key()).prefix())
-                    .concat(ByteString.copyFromUtf8(String.format(Locale.ROOT, "%020d", next))));
+            String separator = write.key().equals(Key.EMPTY) ? "" : String.valueOf(calls.separator());
+            Key key = new Key(
+                    write.key().bytes().concat(Bytes.of(separator + String.format(Locale.ROOT, "%020d", next))));
             WriteOutcome outcome = write(Write.create(key, write.value(), write.ttl()));
             if (!(outcome instanceof WriteOutcome.Conflict)) {
                 return outcome;

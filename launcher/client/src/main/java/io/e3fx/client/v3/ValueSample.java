@@ -3,7 +3,6 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -52,9 +51,9 @@ public final class ValueSample {
     }
 
     /** Stops at the first value that matches. */
-    public Outcome find(TreePath directory, Predicate<Bytes> isWanted) throws EtcdException, InterruptedException {
-        ByteString prefix = Pairs.bytes(directory.prefix());
-        calls.readableOf(ByteRange.below(prefix)).forEach(range -> unread.add(new Rest(range, prefix.size())));
+    public Outcome find(Bytes prefix, Predicate<Bytes> isWanted) throws EtcdException, InterruptedException {
+        calls.readableOf(ByteRange.below(Pairs.bytes(prefix)))
+                .forEach(range -> unread.add(new Rest(range, prefix.size())));
         RangeReader reader = new RangeReader(calls, 0);
         long walkedKeys = 0;
         long bytes = 0;

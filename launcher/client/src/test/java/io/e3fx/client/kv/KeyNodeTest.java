@@ -3,12 +3,15 @@ package io.e3fx.client.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,5 +31,14 @@ class KeyNodeTest {
                 1,
                 1);
         assertThat(node.sameTtl()).isEqualTo(new Ttl.Seconds(1));
+    }
+
+    @Test
+    void placesEntryAtPathThatV2HasNormalized() {
+        KeyEntry entry =
+                new KeyEntry(Key.of("/b"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 2, 1);
+        TreePath typed = TreePath.of("/a/.././b");
+
+        assertThat(KeyNode.of(typed, entry)).isEqualTo(new KeyRow(typed, entry.at(typed.key())));
     }
 }

@@ -7,10 +7,9 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.KeyValues;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.HashMap;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** A v3 keyspace, in which {@code /a} and {@code /a/b} are unrelated keys. */
-public record FlatDestination(KeyAccess keys, Revisions revisions) implements Destination {
+public record FlatDestination(KeyValues keys, Revisions revisions) implements Destination {
     /** etcd's default {@code --max-txn-ops}. */
     private static final int BATCH_KEYS = 128;
 
@@ -40,7 +39,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
         for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
             for (KeyEntry node : keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)))) {
                 existing.put(node.key(), node);
-                bytes += Subtree.valueBytes(node);
+                bytes += node.valueBytes();
             }
             if (bytes > MAX_EXISTING_BYTES) {
                 throw new TooLargeException(existing.size());

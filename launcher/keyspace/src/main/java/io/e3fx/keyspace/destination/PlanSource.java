@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 
 /** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
 public record PlanSource(Subtree subtree, TreePath top, TreePath target) {
-    /** Creates the plan item for an entry whose target has not been read yet. */
+
     public TreePath targetOf(KeyNode node) {
         return node.path().moved(top, target);
     }
 
+    /** Creates the plan item for an entry whose target has not been read yet. */
     public PlanItem<KeyEntry> item(KeyRow row) {
         return new PlanItem<>(row.entry(), targetOf(row).key(), PlanItem.TargetState.FREE);
     }

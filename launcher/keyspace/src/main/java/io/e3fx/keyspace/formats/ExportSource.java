@@ -4,11 +4,12 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -60,7 +61,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
 
     /** Fills this source, and returns the revision of its keys if the store has revisions. Blocks. */
     public OptionalLong read(KeyAccess keys) throws EtcdException, InterruptedException {
-        Scan.Coverage coverage = keys.scan(Scan.atOneRevision(selection), this);
+        Scan.Coverage coverage = keys.walk(Walk.atOneRevision(selection), this);
         coverage.unreadable().forEach(range -> losses.add(Loss.UNREADABLE, range.toString()));
         return coverage.revision();
     }

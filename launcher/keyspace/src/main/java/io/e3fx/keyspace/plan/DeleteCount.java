@@ -3,9 +3,10 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.JournalLimits;
@@ -52,7 +53,7 @@ public sealed interface DeleteCount {
      */
     private static DeleteCount of(KeyAccess keys, TreePath directory, long maxRevision)
             throws EtcdException, InterruptedException {
-        Subtree.Bounds undoable = JournalLimits.defaults().captured();
+        ReadBounds undoable = JournalLimits.defaults().captured();
         Optional<Revisions> revisions = keys.revisions();
         Subtree subtree;
         try {

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.keyspace.formats.FileLimits;
 
 /**
@@ -12,7 +12,7 @@ import io.e3fx.keyspace.formats.FileLimits;
  * @param maxFiles the maximum number of files in one drop
  * @param maxFileBytes the maximum file size; larger values slow down every member and watcher
  */
-public record OperationLimits(Subtree.Bounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
+public record OperationLimits(ReadBounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
 
     public OperationLimits {
         if (requestsInFlight < 1 || maxFiles < 1 || maxFileBytes < 1) {
@@ -24,6 +24,6 @@ public record OperationLimits(Subtree.Bounds planned, int requestsInFlight, int 
      * Returns the default limits: 10,000 nodes and 16 MiB per plan, 4 requests in flight, and 500 files of 1 MiB each.
      */
     public static OperationLimits defaults() {
-        return new OperationLimits(new Subtree.Bounds(FileLimits.MAX_KEYS, 16L << 20), 4, 500, 1 << 20);
+        return new OperationLimits(new ReadBounds(FileLimits.MAX_KEYS, 16L << 20), 4, 500, 1 << 20);
     }
 }

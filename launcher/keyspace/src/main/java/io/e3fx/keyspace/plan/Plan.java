@@ -7,7 +7,6 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
@@ -206,9 +205,7 @@ public record Plan(
     }
 
     public long valueBytes() {
-        return puts().stream()
-                .mapToLong(item -> Subtree.valueBytes(item.source()))
-                .sum();
+        return puts().stream().mapToLong(item -> item.source().valueBytes()).sum();
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */

@@ -6,9 +6,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Revisions;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.Destination;
@@ -51,7 +52,7 @@ public final class Planner {
     }
 
     private final KeyAccess keys;
-    private final Subtree.Bounds bounds;
+    private final ReadBounds bounds;
     private final InstantSource clock;
 
     public Planner(KeyAccess keys, OperationLimits limits, InstantSource clock) {
@@ -92,8 +93,8 @@ public final class Planner {
         long bytes = 0;
         for (Transfer.Route route : transfer.routes()) {
             int before = nodes;
-            Subtree.Bounds left = new Subtree.Bounds(
-                    Math.max(1, bounds.maxNodes() - nodes), Math.max(1, bounds.maxValueBytes() - bytes));
+            ReadBounds left =
+                    new ReadBounds(Math.max(1, bounds.maxNodes() - nodes), Math.max(1, bounds.maxValueBytes() - bytes));
             try {
                 sources.add(read(source, route.source(), left, count -> progress.accept(before + count)));
             } catch (TooLargeException tooLarge) {
@@ -252,7 +253,7 @@ public final class Planner {
         }
     }
 
-    private static Subtree read(KeyAccess source, TreePath top, Subtree.Bounds bounds, IntConsumer progress)
+    private static Subtree read(KeyAccess source, TreePath top, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
         Subtree tree = source.subtree(top, bounds, progress);
         bounds.check(tree.size(top), tree.valueBytes());

@@ -126,11 +126,11 @@ public final class TtlRun implements Job {
             case Change.To(Duration time) -> timed(node, time);
             case Change.Extend(Duration more) ->
                 timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
-            case Change.Remove _ -> TtlRequests.remove(node);
+            case Change.Remove _ -> TtlRequests.remove(node.stored());
         };
     }
 
     private Write timed(KeyNode node, Duration time) {
-        return notice == Notice.QUIET ? TtlRequests.refresh(node, time) : TtlRequests.set(node, time);
+        return notice == Notice.QUIET ? TtlRequests.refresh(node.stored(), time) : TtlRequests.set(node.stored(), time);
     }
 }

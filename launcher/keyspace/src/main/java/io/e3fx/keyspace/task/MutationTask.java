@@ -3,11 +3,11 @@ package io.e3fx.keyspace.task;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.KeyAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class MutationTask {
 
-    private final KeyAccess keys;
+    private final KeyValues keys;
     private final Job.Monitor monitor;
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class MutationTask {
     private int totalCount;
     private volatile boolean isStopped;
 
-    public MutationTask(KeyAccess keys, Job.Monitor monitor, int maxInFlight) {
+    public MutationTask(KeyValues keys, Job.Monitor monitor, int maxInFlight) {
         this.keys = keys;
         this.monitor = monitor;
         this.maxInFlight = maxInFlight;

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.kv.ReadBounds;
 
 /**
  * Limits on the undo history. Immutable.
@@ -10,7 +10,7 @@ import io.e3fx.client.tree.Subtree;
  *     kept; the plan limits bound its size
  * @param captured how much of a deleted directory is read for undo; more would take too much time and memory
  */
-public record JournalLimits(int maxEntries, long maxCharacters, Subtree.Bounds captured) {
+public record JournalLimits(int maxEntries, long maxCharacters, ReadBounds captured) {
 
     public JournalLimits {
         if (maxEntries < 1 || maxCharacters < 1) {
@@ -23,6 +23,6 @@ public record JournalLimits(int maxEntries, long maxCharacters, Subtree.Bounds c
      * directory.
      */
     public static JournalLimits defaults() {
-        return new JournalLimits(1000, 32L << 20, new Subtree.Bounds(10_000, 16L << 20));
+        return new JournalLimits(1000, 32L << 20, new ReadBounds(10_000, 16L << 20));
     }
 }

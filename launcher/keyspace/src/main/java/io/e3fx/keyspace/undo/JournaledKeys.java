@@ -6,21 +6,14 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Revisions;
-import io.e3fx.client.tree.Revisions.Changes;
-import io.e3fx.client.tree.Scan;
-import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
@@ -37,7 +30,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,7 +38,7 @@ import java.util.regex.Pattern;
  * up to a limit, so that they can be restored. In v3 they are read from the revision before the delete; in v2 they are
  * read before the delete is sent. Thread-safe.
  */
-public final class JournaledKeys implements KeyAccess {
+public final class JournaledKeys extends ForwardingReads {
 
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
@@ -63,7 +55,7 @@ public final class JournaledKeys implements KeyAccess {
     private final JournalHolder journalHolder;
     private final JournalLimits limits;
     private final Scheduler clock;
-    private final Consumer<? super Event> silent;
+    private final Consumer<? super WriteEvent> silent;
     private final OwnWrites own;
 
     /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
@@ -81,7 +73,7 @@ public final class JournaledKeys implements KeyAccess {
             JournalHolder journalHolder,
             JournalLimits limits,
             Scheduler clock,
-            Consumer<? super Event> silent,
+            Consumer<? super WriteEvent> silent,
             OwnWrites own) {
         this.keys = keys;
         this.journalHolder = journalHolder;
@@ -103,49 +95,8 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public Optional<KeyNode> get(TreePath key) throws EtcdException, InterruptedException {
-        return keys.get(key);
-    }
-
-    @Override
-    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
-        return keys.list(directory, listing);
-    }
-
-    @Override
-    public Subtree subtree(TreePath path, Subtree.Bounds bounds, IntConsumer progress)
-            throws EtcdException, InterruptedException {
-        return keys.subtree(path, bounds, progress);
-    }
-
-    @Override
-    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        return keys.scan(scan, sink);
-    }
-
-    @Override
-    public TreePath locate(Key key) {
-        return keys.locate(key);
-    }
-
-    @Override
-    public Optional<Revisions> revisions() {
-        return keys.revisions();
-    }
-
-    @Override
-    public Counted countBelow(TreePath directory) throws EtcdException, InterruptedException {
-        return keys.countBelow(directory);
-    }
-
-    @Override
-    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
-        return keys.readAll(wanted);
-    }
-
-    @Override
-    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        return keys.leaseExpiration(lease);
+    protected KeyAccess delegate() {
+        return keys;
     }
 
     @Override
@@ -248,12 +199,12 @@ public final class JournaledKeys implements KeyAccess {
                         || reply.body().contains("\"deleted\""));
     }
 
-    private void recordV2(Event event) {
-        own.note(event.flat(), TaskLabel.Activity.REQUEST);
+    private void recordV2(WriteEvent event) {
+        own.note(event, TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
         silent.accept(event);
-        Change change = Change.of(event.flat(), clock.instant());
+        Change change = Change.of(event, clock.instant());
         recordRequest(List.of(
                 change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
     }
@@ -268,7 +219,7 @@ public final class JournaledKeys implements KeyAccess {
         }
         boolean isAtomic = changes.size() <= MAX_GROUP_SIZE
                 && changes.stream().anyMatch(change -> change.after().isPresent());
-        String subject = locate(changes.getFirst().key()) + (changes.size() > 1 ? ", \u2026" : "");
+        String subject = display(changes.getFirst().key()) + (changes.size() > 1 ? ", \u2026" : "");
         record(
                 journalHolder.nextNumber(),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
@@ -314,9 +265,8 @@ public final class JournaledKeys implements KeyAccess {
 
         Recorder(Mutation mutation, Mutation.Listener next) {
             Key first = mutation.groups().getFirst().writes().getFirst().key();
-            this.entry = target.orElseGet(() -> new Target(
-                    journalHolder.nextNumber(),
-                    new TaskLabel(TaskLabel.Activity.WRITE, locate(first).toString())));
+            this.entry = target.orElseGet(() ->
+                    new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, display(first))));
             this.mutation = mutation;
             this.next = next;
             this.firstGroup = journalHolder.nextGroups(mutation.groups().size());
@@ -357,7 +307,7 @@ public final class JournaledKeys implements KeyAccess {
             }
             if (write instanceof Write.SetTtl
                     || HiddenKeys.isUnwatched(keys, event.node().key())) {
-                silent.accept(Event.of(locate(event.node().key()), event));
+                silent.accept(event);
             }
         }
 

@@ -226,7 +226,7 @@ public final class UndoRun implements Job {
     /** Reads a key. An interrupt is converted to a failure, so that the task stops but still produces its report. */
     private Optional<Stored> read(Key key) throws EtcdException {
         try {
-            return keys.current(key);
+            return keys.get(key);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(EtcdException.Reason.UNREACHABLE, "interrupted");

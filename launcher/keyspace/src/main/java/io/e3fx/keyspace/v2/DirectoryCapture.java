@@ -3,11 +3,11 @@ package io.e3fx.keyspace.v2;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.UndoRejection;
@@ -28,7 +28,7 @@ public record DirectoryCapture(List<Stored> nodes, Optional<UndoRejection> rejec
     }
 
     /** Reads the directory's contents. Blocks. If the read fails, the delete can proceed but cannot be undone. */
-    public static DirectoryCapture read(KeyAccess keys, Key key, Subtree.Bounds bounds) {
+    public static DirectoryCapture read(KeyAccess keys, Key key, ReadBounds bounds) {
         TreePath directory = V2Names.path(key);
         try {
             return new DirectoryCapture(

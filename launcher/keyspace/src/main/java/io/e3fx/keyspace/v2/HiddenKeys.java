@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
 
@@ -16,7 +16,7 @@ public final class HiddenKeys {
     }
 
     /** Whether a watch of the root omits the changes to the key. Always false for v3. */
-    public static boolean isUnwatched(KeyAccess keys, Key key) {
+    public static boolean isUnwatched(KeyValues keys, Key key) {
         return keys.revisions().isEmpty() && V2Names.isInHidden(V2Names.path(key));
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Response;
@@ -21,8 +22,10 @@ public final class RawWrites {
     }
 
     /** The change that a request made; absent unless it was a successful v2 write. */
-    public static Optional<Event> event(RawRequest request, RawReply reply) {
-        return isV2Write(request) ? V2Response.parse(reply).map(V2Response::event) : Optional.empty();
+    public static Optional<WriteEvent> event(RawRequest request, RawReply reply) {
+        return isV2Write(request)
+                ? V2Response.parse(reply).map(V2Response::event).map(Event::flat)
+                : Optional.empty();
     }
 
     public static EventType type(RawRequest write) {

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
@@ -13,7 +14,6 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
@@ -42,7 +42,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
     /**
      * The limits for counting a directory, which in v2 requires listing it: 100,000 entries plus the directory itself.
      */
-    public static final Subtree.Bounds COUNTED = new Subtree.Bounds(100_001, 256L << 20);
+    public static final ReadBounds COUNTED = new ReadBounds(100_001, 256L << 20);
 
     @Override
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {

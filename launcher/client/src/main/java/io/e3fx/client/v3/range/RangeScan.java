@@ -1,13 +1,16 @@
 package io.e3fx.client.v3.range;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.tree.Scan;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
@@ -33,6 +36,25 @@ public final class RangeScan {
         this.retries = retries;
         this.reader = new RangeReader(calls, 0);
         this.leases = new KeyExpirations(calls);
+    }
+
+    /** Streams the readable entries of a range. */
+    public Scan.Coverage read(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        ByteRange rest = scan.after().isEmpty()
+                ? ByteRange.ALL
+                : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(scan.after())));
+        List<ByteRange> ranges = readable(ByteRange.of(scan.range())).stream()
+                .flatMap(range -> range.and(rest).stream())
+                .toList();
+        readPages(ranges, scan.hasSmallPages() ? Paging.SMALL : Paging.NAMES, scan.wantsValues(), (response, page) -> {
+            for (KeyValue pair : response.getKvsList()) {
+                Key key = Pairs.key(pair.getKey());
+                KeyEntry entry = scan.wantsValues() ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
+                sink.entry(entry.lease() != 0 && scan.wantsValues() && sink.wantsTtl(entry) ? withTtl(entry) : entry);
+            }
+            sink.pageEnded(page);
+        });
+        return coverage();
     }
 
     /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */

@@ -8,7 +8,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.GrpcException;
@@ -41,15 +40,15 @@ public final class RangeWatch implements AutoCloseable {
     private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
 
     private final V3Calls.Opened<WatchResponse> opened;
-    private final Reply<Watch> start;
+    private final Reply<String> start;
 
-    private RangeWatch(V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
+    private RangeWatch(V3Calls.Opened<WatchResponse> opened, Reply<String> start) {
         this.opened = opened;
         this.start = start;
     }
 
-    /** Watches the ranges from revision {@code since} on. The caller closes the result. */
-    public static RangeWatch open(V3Calls calls, List<ByteRange> ranges, Watch watch, long since)
+    /** Watches the ranges from revision {@code since} on. Errors name the subject. The caller closes the result. */
+    public static RangeWatch open(V3Calls calls, List<ByteRange> ranges, String subject, long since)
             throws EtcdException, InterruptedException {
         List<WatchRequest> requests = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
@@ -62,8 +61,8 @@ public final class RangeWatch implements AutoCloseable {
                 .toList();
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
         Reply<WatchResponse> first = opened.first();
-        Reply<Watch> start = new Reply<>(
-                watch,
+        Reply<String> start = new Reply<>(
+                subject,
                 OptionalLong.of(since - 1),
                 first.raftIndex(),
                 first.raftTerm(),
@@ -75,7 +74,7 @@ public final class RangeWatch implements AutoCloseable {
     }
 
     /** The response headers. Events follow their {@code etcdIndex}. */
-    public Reply<Watch> start() {
+    public Reply<String> start() {
         return start;
     }
 
@@ -100,8 +99,7 @@ public final class RangeWatch implements AutoCloseable {
             if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
                 // The events exceed gRPC's 2 GiB limit, and a resumed watch would fail in the same way. Report
                 // COMPACTED, so that the caller reloads instead.
-                throw GrpcErrors.rejected(
-                        Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
+                throw GrpcErrors.rejected(Reason.COMPACTED, rejection.text(), start.value(), 0, endpoint);
             }
             throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
         } catch (IOException e) {
@@ -129,7 +127,7 @@ public final class RangeWatch implements AutoCloseable {
             throw GrpcErrors.rejected(
                     isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
                     isCompacted ? "The history was compacted" : response.getCancelReason(),
-                    start.value().key(),
+                    start.value(),
                     response.getHeader().getRevision(),
                     start.endpoint());
         }

@@ -21,18 +21,14 @@ public record ByteRange(ByteString from, ByteString end) {
     public static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
-    private static final int LAST_BYTE = 0xff;
 
     /** All keys with this prefix. */
     public static ByteRange below(ByteString prefix) {
-        for (int i = prefix.size() - 1; i >= 0; i--) {
-            int last = prefix.byteAt(i) & LAST_BYTE;
-            if (last < LAST_BYTE) {
-                ByteString next = ByteString.copyFrom(new byte[] {(byte) (last + 1)});
-                return new ByteRange(prefix, prefix.substring(0, i).concat(next));
-            }
-        }
-        return new ByteRange(prefix, ByteString.EMPTY);
+        return of(KeyRange.withPrefix(Pairs.bytes(prefix)));
+    }
+
+    public static ByteRange of(KeyRange range) {
+        return new ByteRange(Pairs.bytes(range.from()), Pairs.bytes(range.end()));
     }
 
     /** Converts the API's {@code key} and {@code range_end} to a range. */

@@ -8,7 +8,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -49,8 +48,8 @@ public final class GrpcErrors {
     }
 
     /** Creates the rejection for a missing key or directory. */
-    public static RejectedException notFound(TreePath path, long revision, Endpoint endpoint) {
-        return rejected(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
+    public static RejectedException notFound(String subject, long revision, Endpoint endpoint) {
+        return rejected(Reason.NOT_FOUND, "Key not found", subject, revision, endpoint);
     }
 
     /** Creates a rejection that has a message but no error code. */
@@ -61,12 +60,12 @@ public final class GrpcErrors {
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
     public static RejectedException rejected(
-            Reason reason, String message, TreePath path, long revision, Endpoint endpoint) {
+            Reason reason, String message, String subject, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError.Plain(
                 reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),
                 message,
-                Optional.of(path.toString()),
+                Optional.of(subject),
                 OptionalLong.of(revision));
         return new RejectedException(error, endpoint);
     }

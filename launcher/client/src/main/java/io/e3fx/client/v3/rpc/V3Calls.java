@@ -1,6 +1,5 @@
 package io.e3fx.client.v3.rpc;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
@@ -14,7 +13,6 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.TxnRequest;
@@ -124,11 +122,6 @@ public final class V3Calls {
     /** The path separator in keys. */
     public char separator() {
         return options.separator();
-    }
-
-    /** Converts raw bytes to a key with this connection's separator. */
-    public TreePath path(ByteString key) {
-        return TreePath.of(Pairs.bytes(key), options.separator());
     }
 
     public Optional<Credentials> credentials() {

@@ -86,13 +86,13 @@ public final class ChangeStream implements WatchStream {
      * @param directories the directories that callers have seen; updated as they are created and emptied
      * @param hasAllKeys whether the watch covers the whole keyspace
      */
-    public ChangeStream(V3Calls calls, Set<TreePath> directories, RangeWatch watch, boolean hasAllKeys) {
+    public ChangeStream(V3Calls calls, Set<TreePath> directories, Watch place, RangeWatch watch, boolean hasAllKeys) {
         this.hasAllKeys = hasAllKeys;
         this.calls = calls;
         this.nextCheckNanos = calls.scheduler().nanoTime();
         this.directories = directories;
         this.watch = watch;
-        this.start = watch.start();
+        this.start = watch.start().map(_ -> place);
         this.syncedRevision = start.etcdIndex().orElse(0);
         this.emptied = new EmptyDirectories(calls, directories);
     }
@@ -131,7 +131,7 @@ public final class ChangeStream implements WatchStream {
         throw GrpcErrors.rejected(
                 Reason.COMPACTED,
                 "The member did not confirm that the watch has caught up",
-                start.value().key(),
+                watch.start().value(),
                 syncedRevision,
                 start.endpoint());
     }
@@ -243,7 +243,7 @@ public final class ChangeStream implements WatchStream {
         for (io.e3fx.messages.Event event : response.getEventsList()) {
             batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
             revision = Math.max(revision, event.getKv().getModRevision());
-            TreePath path = calls.path(event.getKv().getKey());
+            TreePath path = TreeNodes.path(calls, event.getKv().getKey());
             if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
                 emptied.deleted(path);
             } else {

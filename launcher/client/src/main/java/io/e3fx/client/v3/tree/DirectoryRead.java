@@ -119,9 +119,9 @@ public final class DirectoryRead {
             }
             return new Lookup(Optional.of(new DirectoryNode(path)), revision);
         }
-        if (!mayHaveOwn
-                && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
-            throw GrpcErrors.rejected(Reason.PERMISSION_DENIED, "permission denied", path, revision, reply.endpoint());
+        if (!mayHaveOwn && calls.readableOf(ByteRange.of(path.range())).isEmpty()) {
+            throw GrpcErrors.rejected(
+                    Reason.PERMISSION_DENIED, "permission denied", path.toString(), revision, reply.endpoint());
         }
         return new Lookup(own.isPresent() ? Optional.of(level.ownKey(path, own.get())) : Optional.empty(), revision);
     }
@@ -249,7 +249,7 @@ public final class DirectoryRead {
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             undecided.pop();
         }
-        TreePath path = calls.path(name);
+        TreePath path = TreeNodes.path(calls, name);
         directories.add(path);
         count++;
         listing.child(new DirectoryNode(path));
@@ -260,7 +260,7 @@ public final class DirectoryRead {
         if (hasValuesInPages) {
             emit(pair);
         } else if (!listing.wantsValues()) {
-            listing.child(TreeNodes.withoutValue(calls.path(pair.getKey()), pair));
+            listing.child(TreeNodes.withoutValue(TreeNodes.path(calls, pair.getKey()), pair));
         } else {
             heldBack.add(pair.getKey());
             if (heldBack.size() >= FIRST_PAGE) {
@@ -270,6 +270,6 @@ public final class DirectoryRead {
     }
 
     private void emit(KeyValue pair) throws EtcdException, InterruptedException {
-        listing.child(TreeNodes.withTtl(calls.path(pair.getKey()), pair, leases));
+        listing.child(TreeNodes.withTtl(TreeNodes.path(calls, pair.getKey()), pair, leases));
     }
 }

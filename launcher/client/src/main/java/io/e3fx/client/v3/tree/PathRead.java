@@ -1,12 +1,12 @@
 package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Scan;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -25,14 +25,14 @@ public final class PathRead {
     private final RangeScan ranges;
     private final TreePath path;
     private final boolean wantsValues;
-    private final Scan.Sink sink;
+    private final Scan.Sink<KeyRow> sink;
 
     /** Keys that may turn out to be directories too. Each key on this stack is a prefix of the key above it. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private boolean hasKeysBelow;
 
-    public PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink sink) {
+    public PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink<KeyRow> sink) {
         this.calls = calls;
         this.ranges = ranges;
         this.path = path;
@@ -40,7 +40,7 @@ public final class PathRead {
         this.sink = sink;
     }
 
-    /** See {@link Scan.Mode#SUBTREE}. */
+    /** See {@link Walk.Mode#SUBTREE}. */
     public void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable =
@@ -54,33 +54,27 @@ public final class PathRead {
             report(hasKeysBelow ? path.own() : path, own.getFirst());
         } else if (!hasKeysBelow && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
-            throw !isReadable
-                            && ranges.readable(ByteRange.below(Pairs.bytes(path.prefix())))
-                                    .isEmpty()
+            throw !isReadable && ranges.readable(ByteRange.of(path.range())).isEmpty()
                     ? GrpcErrors.rejected(
                             EtcdException.Reason.PERMISSION_DENIED,
                             "permission denied",
-                            path,
+                            path.toString(),
                             ranges.revision(),
                             endpoint)
-                    : GrpcErrors.notFound(path, ranges.revision(), endpoint);
+                    : GrpcErrors.notFound(path.toString(), ranges.revision(), endpoint);
         }
     }
 
-    /** See {@link Scan.Mode#BELOW}. */
+    /** See {@link Walk.Mode#BELOW}. */
     public void below() throws EtcdException, InterruptedException {
-        ranges.readPages(
-                ranges.readable(ByteRange.below(Pairs.bytes(path.prefix()))),
-                Paging.LARGE,
-                wantsValues,
-                (response, page) -> {
-                    for (KeyValue pair : response.getKvsList()) {
-                        hasKeysBelow = true;
-                        settle(pair.getKey());
-                        undecided.push(pair);
-                    }
-                    sink.pageEnded(page);
-                });
+        ranges.readPages(ranges.readable(ByteRange.of(path.range())), Paging.LARGE, wantsValues, (response, page) -> {
+            for (KeyValue pair : response.getKvsList()) {
+                hasKeysBelow = true;
+                settle(pair.getKey());
+                undecided.push(pair);
+            }
+            sink.pageEnded(page);
+        });
         settle(ByteString.EMPTY);
     }
 
@@ -92,26 +86,8 @@ public final class PathRead {
             if (isPrefix && next.byteAt(key.size()) != calls.separator()) {
                 return;
             }
-            report(isPrefix ? calls.path(key).own() : calls.path(key), undecided.pop());
+            report(isPrefix ? TreeNodes.path(calls, key).own() : TreeNodes.path(calls, key), undecided.pop());
         }
-    }
-
-    /** Reads the keys that begin with the bytes of the path and sort after {@code after}, without marking own keys. */
-    public void prefix(Paging paging, Bytes after) throws EtcdException, InterruptedException {
-        ByteRange rest =
-                after.isEmpty() ? ByteRange.ALL : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(after)));
-        ranges.readPages(
-                ranges.readable(ByteRange.below(Pairs.bytes(path.bytes()))).stream()
-                        .flatMap(range -> range.and(rest).stream())
-                        .toList(),
-                paging,
-                wantsValues,
-                (response, page) -> {
-                    for (KeyValue pair : response.getKvsList()) {
-                        report(calls.path(pair.getKey()), pair);
-                    }
-                    sink.pageEnded(page);
-                });
     }
 
     private void report(TreePath place, KeyValue pair) throws EtcdException, InterruptedException {

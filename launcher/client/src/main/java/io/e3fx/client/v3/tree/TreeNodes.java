@@ -39,7 +39,7 @@ public final class TreeNodes {
     }
 
     /** A change of one key, without TTLs. */
-    public static Event event(TreePath path, io.e3fx.messages.Event event) {
+    static Event event(TreePath path, io.e3fx.messages.Event event) {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(of(path, event.getPrevKv())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
@@ -55,11 +55,15 @@ public final class TreeNodes {
 
     /** Returns the entry, or the directory that it is a placeholder for. */
     public static Stored stored(V3Calls calls, KeyValue pair) {
-        return of(calls.path(pair.getKey()), pair).stored();
+        return of(path(calls, pair.getKey()), pair).stored();
     }
 
     /** Returns the path of an own key if the tree shows a directory at this path. */
     public static TreePath locate(TreePath path, Set<TreePath> directories, Optional<TreePath> top) {
         return directories.contains(path) || top.equals(Optional.of(path)) ? path.own() : path;
+    }
+
+    static TreePath path(V3Calls calls, ByteString key) {
+        return TreePath.of(Pairs.bytes(key), calls.separator());
     }
 }

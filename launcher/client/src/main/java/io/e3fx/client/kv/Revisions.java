@@ -1,11 +1,7 @@
-package io.e3fx.client.tree;
+package io.e3fx.client.kv;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.EventType;
-import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteEvent;
 import java.util.List;
 
 /** The reads that need a store with revisions and transactions. All methods block. Thread-safe. */
@@ -29,8 +25,8 @@ public interface Revisions {
     long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException;
 
     /** The keys that a prefix delete removed at this revision; incomplete if the thread is interrupted. */
-    Changes deletedBy(Write.DeletePrefix delete, long revision, Subtree.Bounds bounds);
+    Changes deletedBy(Write.DeletePrefix delete, long revision, ReadBounds bounds);
 
     /** The keys that a request of the JSON gateway changed at this revision; incomplete if the thread is interrupted. */
-    Changes changedBy(String path, String json, long revision, Subtree.Bounds bounds);
+    Changes changedBy(String path, String json, long revision, ReadBounds bounds);
 }

@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.tree;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Attempt;
@@ -15,7 +15,6 @@ import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
@@ -39,7 +38,7 @@ import java.util.function.Predicate;
  * or a progress notification that can be trusted. Apart from progress notifications, etcd sends nothing for a range
  * without changes. A read of such a range ends after a timeout and is reported as unconfirmed.
  */
-final class PastChanges {
+public final class PastChanges {
 
     /** How long to wait for a watch response. etcd syncs watchers every 100 ms; busy members take longer. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
@@ -71,7 +70,7 @@ final class PastChanges {
      *
      * @param calls sends requests to a member that has applied {@code newest}
      */
-    PastChanges(V3Calls calls, Watch place, long newest, long maxRevisions, Consumer<? super Event> sink) {
+    public PastChanges(V3Calls calls, Watch place, long newest, long maxRevisions, Consumer<? super Event> sink) {
         this.calls = calls;
         this.place = place;
         this.newest = newest;
@@ -80,9 +79,9 @@ final class PastChanges {
     }
 
     /** Delivers the changes that the user may read. */
-    Coverage read() throws EtcdException, InterruptedException {
+    public Coverage read() throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(place.key().bytes());
-        ByteRange below = ByteRange.below(Pairs.bytes(place.key().prefix()));
+        ByteRange below = ByteRange.of(place.key().range());
         List<ByteRange> ranges = place.scope() == Watch.Scope.KEY ? List.of(ByteRange.only(name)) : ranges(name, below);
         boolean isConfirmed = true;
         for (ByteRange range : ranges) {
@@ -124,7 +123,8 @@ final class PastChanges {
             // that revision's deletions and previous values. The overlap also guarantees that a watch opened after a
             // full batch gets a response.
             long start = seen;
-            try (RangeWatch stream = RangeWatch.open(calls, List.of(range), place, start)) {
+            try (RangeWatch stream =
+                    RangeWatch.open(calls, List.of(range), place.key().toString(), start)) {
                 follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {
@@ -180,7 +180,7 @@ final class PastChanges {
                 revisions += pair.getModRevision() > revision ? 1 : 0;
                 revision = pair.getModRevision();
                 if (revision > seen && isWanted.test(pair.getKey())) {
-                    sink.accept(TreeNodes.event(calls.path(pair.getKey()), event));
+                    sink.accept(TreeNodes.event(TreeNodes.path(calls, pair.getKey()), event));
                 }
             }
             if (!fragment.getFragment()) {

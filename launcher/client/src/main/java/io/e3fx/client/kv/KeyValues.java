@@ -1,0 +1,67 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The keys of one cluster, as a flat, ordered map. All methods block. A read throws, and is cancelled by interruption. A
+ * write returns its outcome, which is unknown if the thread is interrupted. Thread-safe.
+ *
+ * <p>A v2 store accepts only the ranges of one whole directory, and throws {@link IllegalArgumentException} for others.
+ */
+public interface KeyValues {
+    /** A count that reflects all changes up to a revision. */
+    record Counted(KeyCount count, long revision) {}
+
+    /** Reads what is stored under exactly this key, with its TTL. Only a v2 store can return a directory. */
+    Optional<Stored> get(Key key) throws EtcdException, InterruptedException;
+
+    Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException;
+
+    /**
+     * Counts the keys in disjoint ranges. The cost for the member grows with their number. The result is a lower bound
+     * for a large v2 directory, or if the user may not read all of a range. An unreadable single-key range is ignored.
+     */
+    Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException;
+
+    /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
+    List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
+
+    /** When a lease expires; absent if the user may not read it. */
+    Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
+
+    WriteOutcome write(Write write);
+
+    /**
+     * Applies a mutation in as few transactions as possible. Stops early if the cluster is unavailable.
+     *
+     * @param maxInFlight the number of concurrent writes, for a store without transactions
+     * @param isStopped checked before each request; unlike an interrupt, it lets requests in flight finish
+     */
+    void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener);
+
+    /** Returns the revision-based reads; empty if the store has no revisions or transactions (v2). */
+    Optional<Revisions> revisions();
+
+    /** Replaces the value if the key still has this mod revision. */
+    default WriteOutcome save(Key key, Bytes value, Ttl ttl, long modRevision) {
+        return write(new Write.Put(key, value, ttl, Guard.modRevision(modRevision)));
+    }
+
+    default WriteOutcome create(Key key, Bytes value, Ttl ttl) {
+        return write(Write.create(key, value, ttl));
+    }
+
+    /**
+     * Recreates a deleted key and attaches it to its former lease. The key gets no TTL if the lease is 0 or no longer
+     * exists.
+     */
+    default WriteOutcome restore(Key key, Bytes value, long lease) {
+        return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
+    }
+}

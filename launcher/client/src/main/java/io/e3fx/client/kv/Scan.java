@@ -1,0 +1,93 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * A read of a range, streamed page by page, and in v3 in key order.
+ *
+ * @param hasSmallPages whether to spend more requests to keep each one cheap for the member
+ * @param wantsValues if false, entries may lack their values, TTLs and leases
+ * @param after the key after which the scan starts; empty to start at the beginning
+ */
+public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, Bytes after) {
+    /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
+    public interface Sink<E> {
+        void entry(E entry) throws EtcdException;
+
+        /** Whether to read the TTL of this entry, which may cost one request per lease. */
+        default boolean wantsTtl(E entry) {
+            return true;
+        }
+
+        /** Called after each page. The next one is not requested until this returns. */
+        default void pageEnded(Page page) throws InterruptedException {}
+
+        /**
+         * Called when the entries of the current page must be discarded, for example because another member will resend
+         * the page.
+         */
+        default void pageDiscarded() {}
+
+        /** Returns a sink that converts each entry and passes it to this one. */
+        default <S> Sink<S> compose(Function<S, E> convert) {
+            Sink<E> next = this;
+            return new Sink<>() {
+                @Override
+                public void entry(S entry) throws EtcdException {
+                    next.entry(convert.apply(entry));
+                }
+
+                @Override
+                public boolean wantsTtl(S entry) {
+                    return next.wantsTtl(convert.apply(entry));
+                }
+
+                @Override
+                public void pageEnded(Page page) throws InterruptedException {
+                    next.pageEnded(page);
+                }
+
+                @Override
+                public void pageDiscarded() {
+                    next.pageDiscarded();
+                }
+            };
+        }
+    }
+
+    /**
+     * The progress of a scan. A store without revisions reports zeros.
+     *
+     * @param knownKeys the total number of keys in the ranges that have been started
+     * @param bytes the size of the response
+     * @param latency how long the member took for this page
+     * @param isLast whether this page completes a range
+     */
+    public record Page(long knownKeys, int bytes, Duration latency, boolean isLast) {}
+
+    /**
+     * What a complete scan has seen.
+     *
+     * @param revision the revision of the last page; absent for a store without revisions
+     * @param unreadable the ranges that the user may not read, which may contain more keys
+     * @param omitsHiddenKeys whether the store may have left keys out of its listings
+     */
+    public record Coverage(OptionalLong revision, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+        public Coverage {
+            unreadable = List.copyOf(unreadable);
+        }
+    }
+
+    public static Scan names(Bytes prefix, Bytes after) {
+        return new Scan(KeyRange.withPrefix(prefix), false, false, after);
+    }
+
+    public static Scan inSmallPages(Bytes prefix) {
+        return new Scan(KeyRange.withPrefix(prefix), true, true, Bytes.EMPTY);
+    }
+}

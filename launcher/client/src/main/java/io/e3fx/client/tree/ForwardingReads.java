@@ -1,0 +1,75 @@
+package io.e3fx.client.tree;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Stored;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/** The base of a decorator. Writes are left abstract, so that none can bypass the decorator. */
+public abstract class ForwardingReads implements KeyAccess {
+    protected abstract KeyAccess delegate();
+
+    @Override
+    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+        return delegate().get(key);
+    }
+
+    @Override
+    public Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        return delegate().scan(scan, sink);
+    }
+
+    @Override
+    public Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException {
+        return delegate().count(ranges);
+    }
+
+    @Override
+    public WatchStream follow(TreePath directory, long since) throws EtcdException, InterruptedException {
+        return delegate().follow(directory, since);
+    }
+
+    @Override
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
+        return delegate().list(directory, listing);
+    }
+
+    @Override
+    public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return delegate().subtree(path, bounds, progress);
+    }
+
+    @Override
+    public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
+        return delegate().walk(walk, sink);
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return delegate().locate(key);
+    }
+
+    @Override
+    public Optional<Revisions> revisions() {
+        return delegate().revisions();
+    }
+
+    @Override
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+        return delegate().readAll(wanted);
+    }
+
+    @Override
+    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
+        return delegate().leaseExpiration(lease);
+    }
+}

@@ -1,0 +1,136 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
+import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.WatchStream;
+import io.e3fx.client.v3.range.RangeScan;
+import io.e3fx.client.v3.range.RangeWatch;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.ChangeStream;
+import io.e3fx.client.v3.tree.DirectoryRead;
+import io.e3fx.client.v3.tree.PathRead;
+import io.e3fx.client.v3.tree.TreeNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+
+/** Derives the key tree from the separators in v3 keys. Thread-safe. */
+final class V3Tree extends V3Keys implements KeyAccess {
+    /** Receives the listed directories; {@link ChangeStream} reports their changes. */
+    private final Set<TreePath> directories;
+
+    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(TreePath, Runnable)}. */
+    private final Optional<TreePath> top;
+
+    private final Runnable permissionsChanged;
+
+    V3Tree(
+            V3Client client,
+            Set<TreePath> directories,
+            Retries retries,
+            Optional<TreePath> top,
+            Runnable permissionsChanged) {
+        super(client, retries);
+        this.top = top;
+        this.permissionsChanged = permissionsChanged;
+        this.directories = directories;
+    }
+
+    @Override
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
+        return new V3Tree(
+                client, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
+    }
+
+    @Override
+    public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
+        return retries.read(() -> {
+            if (top.equals(Optional.of(directory)) && client.refreshPermissions()) {
+                permissionsChanged.run();
+            }
+            return DirectoryRead.list(calls, directory, listing, directories);
+        });
+    }
+
+    @Override
+    public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
+        RangeScan ranges = new RangeScan(calls, retries);
+        if (walk.mode() == Walk.Mode.ONE_REVISION) {
+            ranges.pin();
+        }
+        for (TreePath path : walk.paths()) {
+            PathRead read = new PathRead(calls, ranges, path, walk.wantsValues(), sink);
+            switch (walk.mode()) {
+                case SUBTREE, ONE_REVISION -> read.subtree();
+                case BELOW -> read.below();
+            }
+        }
+        return ranges.coverage();
+    }
+
+    @Override
+    public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        List<KeyRow> entries = new ArrayList<>();
+        Scan.Coverage coverage = walk(Walk.subtree(path), new Scan.Sink<KeyRow>() {
+            private long valueBytes;
+
+            @Override
+            public void entry(KeyRow entry) throws TooLargeException {
+                entries.add(entry);
+                valueBytes += entry.valueBytes();
+                bounds.check(entries.size(), valueBytes);
+            }
+
+            @Override
+            public void pageEnded(Scan.Page page) {
+                progress.accept(entries.size());
+            }
+        });
+        progress.accept(entries.size());
+        return new Subtree.Flat(entries, coverage.unreadable());
+    }
+
+    @Override
+    public TreePath locate(Key key) {
+        return TreeNodes.locate(TreePath.of(key.bytes(), calls.separator()), directories, top);
+    }
+
+    @Override
+    public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
+        List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
+        if (since > 0 && readable.size() > 1) {
+            // Ranges are watched independently, so the last event of one range is not a safe resume point for the
+            // others.
+            throw GrpcErrors.rejected(
+                    Reason.COMPACTED,
+                    "A watch on multiple ranges cannot be resumed",
+                    path.toString(),
+                    since,
+                    client.endpoints().getFirst());
+        }
+        long first = since > 0
+                ? since
+                : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
+        RangeWatch watch = RangeWatch.open(calls, readable, path.toString(), first);
+        return new ChangeStream(
+                calls, directories, Watch.subtree(path), watch, readable.equals(List.of(ByteRange.ALL)));
+    }
+}

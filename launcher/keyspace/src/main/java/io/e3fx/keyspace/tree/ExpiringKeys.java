@@ -1,0 +1,38 @@
+package io.e3fx.keyspace.tree;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether a selection contains expiring keys.
+ *
+ * @param first the first key found with a TTL or lease
+ * @param hasUnread whether some paths were not read
+ */
+public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
+    /** Limits the reads made before a dialog opens. Each path costs a round trip, and 10,000 may be selected. */
+    public static final int MAX_PROBED_PATHS = 50;
+
+    /**
+     * Whether the selection may contain an expiring key. False only if all selected keys are known not to expire.
+     */
+    public boolean isPossible() {
+        return first.isPresent() || hasUnread;
+    }
+
+    /** Reads up to {@link #MAX_PROBED_PATHS} paths, stopping at the first that has a TTL or a lease. Blocks. */
+    public static ExpiringKeys find(KeyAccess keys, List<TreePath> paths) throws EtcdException, InterruptedException {
+        int count = Math.min(paths.size(), MAX_PROBED_PATHS);
+        for (int i = 0; i < count; i++) {
+            Optional<KeyNode> expiring = keys.findInTree(paths.get(i)).filter(KeyNode::expires);
+            if (expiring.isPresent()) {
+                return new ExpiringKeys(expiring, i + 1 < paths.size());
+            }
+        }
+        return new ExpiringKeys(Optional.empty(), count < paths.size());
+    }
+}

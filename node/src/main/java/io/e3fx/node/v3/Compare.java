@@ -51,9 +51,12 @@ public record Compare(KeyRange keys, Result result, Target target) {
 
     boolean holdsIn(Keyspace keyspace) {
         List<KeyValue> pairs = keyspace.range(keys);
-        return pairs.isEmpty()
-                ? !(target instanceof Value) && holdsFor(MISSING)
-                : pairs.stream().allMatch(this::holdsFor);
+        for (KeyValue pair : pairs) {
+            if (!holdsFor(pair)) {
+                return false;
+            }
+        }
+        return !pairs.isEmpty() || (!(target instanceof Value) && holdsFor(MISSING));
     }
 
     private boolean holdsFor(KeyValue pair) {

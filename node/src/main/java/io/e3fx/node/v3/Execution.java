@@ -33,10 +33,18 @@ final class Execution {
             case V3Request.Range range -> before.rejection(range.revision());
             case V3Request.Put put -> rejection(put);
             case V3Request.DeleteRange _ -> Optional.empty();
-            case V3Request.Txn txn ->
-                (succeeds(txn) ? txn.success() : txn.failure())
-                        .stream().map(this::rejection).flatMap(Optional::stream).findFirst();
+            case V3Request.Txn txn -> rejection(succeeds(txn) ? txn.success() : txn.failure());
         };
+    }
+
+    private Optional<V3Rejection> rejection(List<Op<?>> ops) {
+        for (Op<?> op : ops) {
+            Optional<V3Rejection> rejection = rejection(op);
+            if (rejection.isPresent()) {
+                return rejection;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<V3Rejection> rejection(V3Request.Put put) {
@@ -98,6 +106,11 @@ final class Execution {
     }
 
     private boolean succeeds(V3Request.Txn txn) {
-        return txn.compare().stream().allMatch(compare -> compare.holdsIn(before.keyspace()));
+        for (Compare compare : txn.compare()) {
+            if (!compare.holdsIn(before.keyspace())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -71,7 +71,8 @@ public record Keyspace(
 
     /** Returns the current version of {@code key}. */
     public Optional<KeyValue> get(ByteString key) {
-        return get(key, revision);
+        int position = livePosition(key);
+        return isLive(key, position) ? Optional.of(live.get(position)) : Optional.empty();
     }
 
     /** Returns the version of {@code key} at {@code atRevision}, which must not be compacted. */
@@ -92,7 +93,7 @@ public record Keyspace(
 
     /** Returns a sorted view of the current key-values in a range. Its size is known without a scan. */
     public List<KeyValue> range(KeyRange keys) {
-        return within(live, keys);
+        return keys.rangeEnd().isEmpty() ? get(keys.key()).map(List::of).orElse(List.of()) : within(live, keys);
     }
 
     /** Returns the key-values in a range at {@code atRevision}, which must not be compacted. */
@@ -190,8 +191,8 @@ public record Keyspace(
      */
     Keyspace with(KeyValue change) {
         ByteString key = change.key();
-        int position = live.end(pair -> pair.key().compareTo(key) < 0);
-        boolean exists = position < live.size() && live.get(position).key().equals(key);
+        int position = livePosition(key);
+        boolean exists = isLive(key, position);
         PersistentList<KeyValue> nextLive = change.isDeletion()
                 ? live.removed(position)
                 : exists ? live.replaced(position, change) : live.inserted(position, change);
@@ -264,6 +265,14 @@ public record Keyspace(
             int order = version.key().compareTo(key);
             return order < 0 || (order == 0 && version.modRevision() <= atRevision);
         });
+    }
+
+    private int livePosition(ByteString key) {
+        return live.end(pair -> pair.key().compareTo(key) < 0);
+    }
+
+    private boolean isLive(ByteString key, int position) {
+        return position < live.size() && live.get(position).key().equals(key);
     }
 
     private boolean isOf(ByteString key, int position) {

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -59,27 +58,26 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
      * Returns the position of the first element that does not match {@code isBefore}, or the size if all match.
      * Matching elements must form a prefix of the list.
      */
-    @SuppressWarnings("unchecked") // Only elements of type E are stored.
     int end(Predicate<? super E> isBefore) {
         Node node = root;
         int start = 0;
         while (node instanceof Branch branch) {
-            Node[] children = branch.children;
-            int end = end(children.length, i -> isBefore.test((E) children[i].first()));
-            int child = Math.max(end - 1, 0);
+            int child = Math.max(end(branch.children, isBefore) - 1, 0);
             start += branch.start(child);
-            node = children[child];
+            node = branch.children[child];
         }
-        Object[] elements = ((Leaf) node).elements;
-        return start + end(elements.length, i -> isBefore.test((E) elements[i]));
+        return start + end(((Leaf) node).elements, isBefore);
     }
 
-    private static int end(int size, IntPredicate isBefore) {
+    /** Binary search among the elements of a leaf or the children of a branch. */
+    @SuppressWarnings("unchecked") // Only elements of type E are stored.
+    private int end(Object[] parts, Predicate<? super E> isBefore) {
         int low = 0;
-        int high = size;
+        int high = parts.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (isBefore.test(middle)) {
+            Object element = parts instanceof Node[] children ? children[middle].first() : parts[middle];
+            if (isBefore.test((E) element)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -125,6 +123,9 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
                 int child = branch.childAt(position);
                 int rest = position - branch.start(child);
                 Node[] edited = edit(branch.children[child], rest, removed, added);
+                if (edited.length == 1) {
+                    yield new Node[] {branch.with(child, edited[0])};
+                }
                 Node[] next = splice(branch.children, child, 1, edited);
                 boolean isLast = child == branch.children.length - 1;
                 yield nodes(next, widthAfter(next, isLast), Branch::new);
@@ -144,7 +145,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         Node[] nodes = new Node[Math.ceilDiv(parts.length, width)];
         for (int i = 0; i < nodes.length; i++) {
             int end = Math.min(parts.length, (i + 1) * width);
-            nodes[i] = node.apply(Arrays.copyOfRange(parts, i * width, end));
+            nodes[i] = node.apply(nodes.length == 1 ? parts : Arrays.copyOfRange(parts, i * width, end));
         }
         return nodes;
     }
@@ -187,9 +188,16 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         /** The cumulative sizes of the children. */
         private final int[] ends;
 
-        Branch(Node[] children) {
+        private final Object first;
+
+        private Branch(Node[] children, int[] ends) {
             this.children = children;
-            this.ends = new int[children.length];
+            this.ends = ends;
+            this.first = children[0].first();
+        }
+
+        Branch(Node[] children) {
+            this(children, new int[children.length]);
             int end = 0;
             for (int i = 0; i < children.length; i++) {
                 end += children[i].size();
@@ -204,7 +212,19 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
 
         @Override
         public Object first() {
-            return children[0].first();
+            return first;
+        }
+
+        /** Replaces one child without reading its siblings, each of which may be a cache miss. */
+        Branch with(int child, Node replacement) {
+            Node[] next = children.clone();
+            next[child] = replacement;
+            int growth = replacement.size() - children[child].size();
+            int[] nextEnds = growth == 0 ? ends : ends.clone();
+            for (int i = child; growth != 0 && i < nextEnds.length; i++) {
+                nextEnds[i] += growth;
+            }
+            return new Branch(next, nextEnds);
         }
 
         int start(int child) {

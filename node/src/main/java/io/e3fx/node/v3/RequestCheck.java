@@ -3,7 +3,6 @@ package io.e3fx.node.v3;
 import io.e3fx.node.v3.V3Request.Op;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Validates requests independently of the store's contents, as etcd does before it proposes them. */
 public final class RequestCheck {
@@ -53,18 +52,27 @@ public final class RequestCheck {
     }
 
     private static Optional<V3Rejection> ofTxn(V3Request.Txn txn, int maxTxnOps) {
-        int longest = Stream.of(txn.compare(), txn.success(), txn.failure())
-                .mapToInt(List::size)
-                .max()
-                .orElse(0);
+        int longest = Math.max(
+                txn.compare().size(),
+                Math.max(txn.success().size(), txn.failure().size()));
         if (longest > maxTxnOps) {
             return Optional.of(V3Rejection.TOO_MANY_OPERATIONS);
         }
-        Stream<Optional<V3Rejection>> ofCompare =
-                txn.compare().stream().map(compare -> ofKey(compare.keys().key()));
-        Stream<Optional<V3Rejection>> ofOps = Stream.<List<Op<?>>>of(txn.success(), txn.failure())
-                .flatMap(List::stream)
-                .map(op -> ofRequest(op, maxTxnOps - longest));
-        return Stream.concat(ofCompare, ofOps).flatMap(Optional::stream).findFirst();
+        for (Compare compare : txn.compare()) {
+            if (compare.keys().key().isEmpty()) {
+                return Optional.of(V3Rejection.KEY_NOT_PROVIDED);
+            }
+        }
+        return ofOps(txn.success(), maxTxnOps - longest).or(() -> ofOps(txn.failure(), maxTxnOps - longest));
+    }
+
+    private static Optional<V3Rejection> ofOps(List<Op<?>> ops, int maxTxnOps) {
+        for (Op<?> op : ops) {
+            Optional<V3Rejection> rejection = ofRequest(op, maxTxnOps);
+            if (rejection.isPresent()) {
+                return rejection;
+            }
+        }
+        return Optional.empty();
     }
 }

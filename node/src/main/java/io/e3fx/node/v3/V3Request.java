@@ -2,6 +2,7 @@ package io.e3fx.node.v3;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * A request to the v3 store, named as in etcd. Its outcome depends only on the request and the store.
@@ -16,13 +17,21 @@ public sealed interface V3Request<R extends V3Response> {
             case Put put -> put.key().length() + put.value().length();
             case DeleteRange delete -> delete.keys().bytes();
             case Txn txn ->
-                txn.compare().stream().mapToInt(Compare::bytes).sum()
-                        + txn.success().stream().mapToInt(V3Request::bytes).sum()
-                        + txn.failure().stream().mapToInt(V3Request::bytes).sum();
+                sum(txn.compare(), Compare::bytes)
+                        + sum(txn.success(), V3Request::bytes)
+                        + sum(txn.failure(), V3Request::bytes);
             case LeaseExpire expire -> expire.runs().size() * 2 * Long.BYTES;
             case LeaseCheckpoint request -> request.checkpoints().size() * 3 * Long.BYTES;
             case Compact _, LeaseGrant _, LeaseRevoke _, LeaseRestart _, QuotaChange<?> _ -> 0;
         };
+    }
+
+    private static <T> int sum(List<T> parts, ToIntFunction<T> size) {
+        int sum = 0;
+        for (T part : parts) {
+            sum += size.applyAsInt(part);
+        }
+        return sum;
     }
 
     /**

@@ -38,6 +38,9 @@ final class Writes {
     }
 
     private static Writes of(List<Op<?>> ops) {
+        if (ops.size() == 1) {
+            return of(ops.getFirst());
+        }
         Writes all = new Writes();
         for (Op<?> op : ops) {
             Writes next = of(op);

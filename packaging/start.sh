@@ -25,21 +25,33 @@ case $(locale charmap 2>/dev/null) in
     ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;
 esac
 
+# Java opens every jar when it looks for a service, so a command omits the large ones that only the app uses.
+class_path() {
+    for jar in "$lib"/app/*.jar; do
+        case $program:${jar##*/} in
+            command:app-* | command:atlantafx-* | command:controlsfx-* | command:dbus-* | command:jna-*) ;;
+            *) printf '%s:' "$jar" ;;
+        esac
+    done
+}
+
 # Runs Java with the jars of the app and the command line. Takes JVM options, the main class and its arguments.
 exec_java() {
     # In the same order each time: the JVM ignores an AOT cache that was made with another class path.
-    jars=$(LC_ALL=C && printf '%s:' "$lib"/app/*.jar)
+    jars=$(LC_ALL=C && class_path)
     # By default, an exiting JVM waits 300 ms for threads that are blocked in a system call.
     exec "$java" -XX:UserThreadWaitAttemptsAtExit=0 -cp "${jars%:}" "-De3fx.node.lib=$lib/node" "$@"
 }
 
 # Commands need no locale data, and picocli need not search the jars for Groovy.
 command_line() {
+    program=command
     exec_java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
         -Djava.locale.providers=FALLBACK -Dpicocli.disable.closures=true "-De3fx.build=${built:-}" "$@"
 }
 
 window() {
+    program=app
     # The runtime of an installation already includes JavaFX.
     [ -d "$lib/javafx" ] && set -- "--module-path=$lib/javafx" "$@"
     exec_java --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED \

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.TemporaryCluster;
@@ -13,6 +14,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The training run for the command line's AOT cache: runs common commands against a temporary cluster. */
 public final class CommandTrainingRun {
@@ -41,9 +44,14 @@ public final class CommandTrainingRun {
             "version",
             "completion bash");
 
+    private static final int TIMEOUT_MINUTES = 5;
+
     private CommandTrainingRun() {}
 
     public static void main(String[] args) throws IOException, ClusterException, InterruptedException {
+        // A cluster that never becomes ready must not block the build.
+        CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                .execute(() -> System.exit(ExitCode.FAILED));
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         Console console = new Console(InputStream.nullInputStream(), discarded, discarded);
         try (TemporaryCluster cluster = new TemporaryCluster()) {

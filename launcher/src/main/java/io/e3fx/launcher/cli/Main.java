@@ -32,6 +32,7 @@ import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -60,6 +61,12 @@ public final class Main {
 
     /** Runs one command and exits with its status. */
     public static void main(String[] args) {
+        if (args.length > 0 && !args[0].equals(ETCDCTL)) {
+            // Jackson needs BigDecimal, whose initialization takes as long as parsing the arguments.
+            Thread.ofPlatform().daemon().start(() -> {
+                var _ = BigDecimal.ONE.signum();
+            });
+        }
         List<String> arguments = ProcessArguments.readable(Arrays.asList(args));
         System.exit(run(Console.ofProcess(), System.getenv(), arguments.toArray(String[]::new)));
     }

@@ -234,6 +234,7 @@ final class NodeProcess {
             if (!(status instanceof ProcessState.Paused)) {
                 return;
             }
+            listening = true;
             setStatus(new ProcessState.Starting(resumed.handle().pid()));
             events.accept(new ClusterEvent.Resumed(member.name()));
         }
@@ -339,11 +340,10 @@ final class NodeProcess {
     private void follow(ProcessHandle watched, boolean listens) {
         try {
             // Detect listening with a version request, because a health check would wait for a leader.
-            if (listens) {
-                listening = true;
-            } else if (pollUntil(watched, this::responds)) {
+            if (!listens && pollUntil(watched, this::responds)) {
                 listening = true;
                 events.accept(new ClusterEvent.Listening(member.name(), member.endpoint()));
+                awaitCaughtUp();
             }
             if (pollUntil(watched, this::isHealthy)) {
                 markReady(watched);
@@ -366,6 +366,15 @@ final class NodeProcess {
         }
         health.version();
         return true;
+    }
+
+    /** A starting member delays its response to this request until it has caught up with the leader. */
+    private void awaitCaughtUp() throws InterruptedException {
+        try {
+            health.members();
+        } catch (EtcdException _) {
+            // There is no quorum yet. The health checks will notice when there is one.
+        }
     }
 
     private boolean isHealthy() throws EtcdException, InterruptedException {

@@ -274,6 +274,9 @@ public final class CtlV3 {
 
     private void add(
             CommandLine parent, String name, String words, String description, Action action, V3Flag... flags) {
+        if (parent.getParent() != null && !isCalled.test(parent.getCommandName())) {
+            return;
+        }
         CommandSpec spec = CommandSpec.wrapWithoutInspection(action).name(name);
         String synopsis = parent.getCommandSpec().qualifiedName() + " " + name + " [OPTIONS] " + words;
         spec.usageMessage().description(description).customSynopsis(synopsis.strip());

@@ -160,8 +160,8 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /**
-     * Whether to warn of this step. A denied v3 member list needs no warning: only root may read it, and other users
-     * need only their keys.
+     * Whether to warn of this step. A denied v3 member list needs no warning, because the user can still work with
+     * keys.
      */
     private static boolean isWarning(CheckResult result, CheckResult.Step step) {
         boolean isMemberListDenied =

@@ -57,7 +57,7 @@ public final class Availability {
         MAINTAIN,
         ACCOUNTS,
         DRAFT,
-        /** A change of keys or leases that may need no space. */
+        /** A change of keys or leases that can succeed even if the store is full. */
         DELETE,
         PUT,
         /** A put that is also possible during time travel. */

@@ -130,7 +130,7 @@ final class Cell implements AutoCloseable {
         return keys(name).size() > 1 ? FlatKeys.key(name).own() : FlatKeys.key(name);
     }
 
-    /** The members that have received this maintenance request. */
+    /** The recipient of each call to the given Maintenance method. */
     List<TestMember> recipients(String method) {
         return maintenance.stream()
                 .filter(SentRequest.named(method))

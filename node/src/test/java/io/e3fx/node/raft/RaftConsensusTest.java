@@ -57,8 +57,7 @@ class RaftConsensusTest {
     @Test
     void reportsPeerPortConflictWithoutExiting() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            // Avoid the member that campaigns first: it writes its vote, and closing Ratis does not wait for that
-            // write.
+            // Avoid the member that campaigns first: it may still be writing its vote when the directory is deleted.
             MemberId id = Collections.max(cluster.ids());
             int port = Integer.parseInt(cluster.address(id).replaceFirst(".*:", ""));
             try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

@@ -61,7 +61,7 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     }
 
     /**
-     * The progress of a scan. A store without revisions reports zeros.
+     * The progress of a scan after one page. The numbers are zero for v2 and for cached names.
      *
      * @param knownKeys the total number of keys in the ranges that have been started
      * @param bytes the size of the response

@@ -133,7 +133,11 @@ public final class RangeWatch implements AutoCloseable {
         }
     }
 
-    /** Whether a response with the given number of revisions includes all events up to its header's revision. */
+    /**
+     * Whether the watch has caught up with the revision in the response's header.
+     *
+     * @param revisions the number of distinct revisions among the response's events
+     */
     public static boolean isSynced(WatchResponse response, int revisions) {
         return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
     }

@@ -82,7 +82,7 @@ public final class ApiServer implements AutoCloseable {
         // Let a CONNECT request reach RequestRouter even if its target does not match the Host header.
         configuration.setHttpCompliance(
                 HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Stop Jetty from normalizing the case of well-known header values (recorded case members-post-type).
+        // Stop Jetty from normalizing the case of well-known header values (recording: members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;
     }

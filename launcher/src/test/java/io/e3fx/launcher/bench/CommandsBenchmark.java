@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.spec.StartedMembers;
 import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,11 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Times the commands that a user waits for, and writes their rows in docs/performance.md. The property {@code
  * e3fx.command} is the path of a built {@code e3fx} script, and {@code e3fx.baseline} that of a release to compare with.
+ * The app is timed only on the screen that {@link AppScreen} requires.
  */
 @EnabledIfSystemProperty(named = "e3fx.command", matches = ".+")
 class CommandsBenchmark {
 
     private static final int ROUNDS = 5;
+    private static final Duration REACTION_TIME = Duration.ofSeconds(1);
     private static final String ETCD = "etcd";
     private static final String UP = "`e3fx up -d`, new cluster";
     private static final String GET = "`e3fx etcdctl get foo`";
@@ -79,6 +82,29 @@ class CommandsBenchmark {
             run(home, e3fx, "down");
         }
         add("`e3fx run -m 1 -- true`", e3fx, run(home, e3fx, "run", "-m", "1", "--", "true"));
+        if (AppScreen.isAvailable()) {
+            timeApp(e3fx);
+        }
+    }
+
+    private void timeApp(String e3fx) throws Exception {
+        Path home = Files.createTempDirectory(folder, "app");
+        AppScreen screen = new AppScreen();
+        long start = System.nanoTime();
+        Process app = builder(home, e3fx).start();
+        try {
+            screen.awaitStartButton();
+            add("app, first window", e3fx, (System.nanoTime() - start) / 1e9);
+            Thread.sleep(REACTION_TIME);
+            long click = System.nanoTime();
+            screen.clickStart();
+            screen.awaitEditableKeys();
+            add("click on Start until keys can be edited", e3fx, (System.nanoTime() - click) / 1e9);
+            run(home, e3fx, "down");
+        } finally {
+            app.destroy();
+            app.waitFor();
+        }
     }
 
     private void timeEtcd() throws Exception {
@@ -95,18 +121,24 @@ class CommandsBenchmark {
 
     /** Runs a command that must succeed, and returns its duration in seconds. */
     private static double run(Path home, String... command) throws Exception {
-        Path output = home.resolve("output");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.startsWith("E3FX"));
-        builder.environment().put("E3FX_HOME", home.toString());
+        ProcessBuilder builder = builder(home, command);
         long start = System.nanoTime();
         int status = builder.start().waitFor();
         long nanos = System.nanoTime() - start;
         assertThat(status)
-                .as("%s: %s", List.of(command), Files.readString(output))
+                .as("%s: %s", List.of(command), Files.readString(home.resolve("output")))
                 .isZero();
         return nanos / 1e9;
+    }
+
+    private static ProcessBuilder builder(Path home, String... command) {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("output").toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.startsWith("E3FX"));
+        builder.environment().put("E3FX_HOME", home.toString());
+        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        return builder;
     }
 
     private void add(String row, String program, double time) {

@@ -1,5 +1,10 @@
 package io.e3fx.app;
 
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import javafx.application.Application;
 
 /**
@@ -12,6 +17,18 @@ public final class Main {
 
     /** Opens the window and returns when it is closed. */
     public static void main(String[] arguments) {
+        Scheduler.SYSTEM.start("preload", Main::preload);
         Application.launch(Browser.class, arguments);
+    }
+
+    /** Loads the texts, the locale's formats and the JSON parser while JavaFX loads its native libraries. */
+    private static void preload() {
+        try {
+            var _ = JsonObject.parse("{}");
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        var _ = Texts.load();
+        var _ = Texts.number(0);
     }
 }

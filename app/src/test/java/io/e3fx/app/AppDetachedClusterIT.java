@@ -51,7 +51,7 @@ class AppDetachedClusterIT {
     static void leaveMembersRunning() {
         known = new ClusterHome(home).cluster(ClusterName.DEFAULT);
         try (LocalClusterControl earlier = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
-            assertThat(earlier.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
+            assertThat(earlier.start(ClusterSpec.ANY, _ -> {}, _ -> {}, _ -> {}))
                     .isInstanceOfSatisfying(
                             ClusterControl.Outcome.Ready.class,
                             ready -> assertThat(ready.origin()).isEqualTo(ClusterControl.Origin.STARTED));

@@ -109,6 +109,7 @@ class AppLocalClusterIT {
         driver.click("#stop-all");
         driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
         driver.click("Start cluster");
+        driver.awaitRestart();
         driver.await(
                 "the cluster restarts with its data",
                 START,
@@ -155,6 +156,7 @@ class AppLocalClusterIT {
         Files.writeString(broken, "a file where a folder should be");
 
         driver.click("Start cluster");
+        driver.awaitRestart();
 
         driver.await(
                 "the cluster is running again",

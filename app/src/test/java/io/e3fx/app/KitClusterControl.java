@@ -40,6 +40,7 @@ final class KitClusterControl implements ClusterControl {
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
     private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
     private volatile Consumer<ClusterEvent> events = _ -> {};
+    private volatile CompletableFuture<Optional<Outcome>> startup = CompletableFuture.completedFuture(Optional.empty());
     private volatile CompletableFuture<Void> down = new CompletableFuture<>();
 
     KitClusterControl(Path folder, TestCluster cluster, InstantSource clock) {
@@ -55,11 +56,26 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> listener) {
+    public Outcome start(
+            ClusterSpec spec,
+            Consumer<List<MemberLayout>> prepared,
+            Consumer<List<Endpoint>> spawned,
+            Consumer<ClusterEvent> listener) {
         events = listener;
         down = new CompletableFuture<>();
+        spawned.accept(cluster.endpoints());
+        Optional<Outcome> failure = startup.join();
+        if (failure.isPresent()) {
+            return failure.get();
+        }
         cluster.members().forEach(member -> start(member.name()));
         return new Outcome.Ready(cluster.endpoints(), Origin.STARTED);
+    }
+
+    /** Holds up the next start until the result is completed: with a failure, or empty to start the members. */
+    CompletableFuture<Optional<Outcome>> holdStart() {
+        startup = new CompletableFuture<>();
+        return startup;
     }
 
     private void start(String member) {
@@ -145,6 +161,7 @@ final class KitClusterControl implements ClusterControl {
 
     @Override
     public void close() {
+        startup.complete(Optional.of(new Outcome.Cancelled()));
         stopAll();
     }
 

@@ -190,7 +190,7 @@ class LocalCardsIT {
         driver.await("the dialog is closed", () -> driver.count("#cluster-memory") == 0);
         assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"");
         driver.click("#start-cluster-" + name);
-        driver.await("the cluster is shown again", START, driver::hasWorkspace);
+        driver.awaitRestart();
         driver.await("the connection is live", START, () -> driver.shows("Live"));
         driver.click(".clusters .tab");
         driver.click("#stop-cluster-" + name);

@@ -184,9 +184,8 @@ class Pictures {
         picture("new-cluster");
         hideDialog();
         fire("#start-local");
-        driver.await("starting", START, () -> driver.count(".step") > 0);
+        driver.await("starting", START, driver::hasWorkspace);
         picture("starting");
-        driver.await("started", START, driver::hasWorkspace);
         driver.await(
                 "all members",
                 START,

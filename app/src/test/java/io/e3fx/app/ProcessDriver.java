@@ -74,6 +74,14 @@ final class ProcessDriver extends Driver {
         }
     }
 
+    /** Waits for the end of a restart. A tab that was already open can be live before the last member is ready. */
+    void awaitRestart() {
+        await(
+                "the start has ended",
+                START,
+                () -> hasWorkspace() && !workspace().cluster().memberActions().isStarting());
+    }
+
     @Override
     void requireLive(ApiVersion api) {
         await(api + " is live", START, () -> isLive(api));

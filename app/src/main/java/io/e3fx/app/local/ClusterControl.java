@@ -59,9 +59,14 @@ public interface ClusterControl {
      *
      * @param spec used if the cluster does not exist yet
      * @param prepared receives the members once their folders and ports are assigned
+     * @param spawned receives the client endpoints once the processes exist, before they serve
      * @param events receives each step
      */
-    Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
+    Outcome start(
+            ClusterSpec spec,
+            Consumer<List<MemberLayout>> prepared,
+            Consumer<List<Endpoint>> spawned,
+            Consumer<ClusterEvent> events);
 
     /**
      * Takes ownership of members that were left running, without starting any.

@@ -56,11 +56,15 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(
+            ClusterSpec spec,
+            Consumer<List<MemberLayout>> prepared,
+            Consumer<List<Endpoint>> spawned,
+            Consumer<ClusterEvent> events) {
         try {
             LocalCluster opened = opened(spec, events);
             prepared.accept(opened.layout().members());
-            return startAndAwaitReady(opened);
+            return startAndAwaitReady(opened, spawned);
         } catch (ClusterInUseException inUse) {
             return new Outcome.Failed(texts.message(inUse), inUse.endpoints());
         } catch (ClusterException failure) {
@@ -73,9 +77,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     /** Starts the cluster and waits until it is ready. A concurrent close cancels the start. */
-    private Outcome startAndAwaitReady(LocalCluster opened) throws InterruptedException {
+    private Outcome startAndAwaitReady(LocalCluster opened, Consumer<List<Endpoint>> spawned)
+            throws InterruptedException {
         try {
             opened.start();
+            spawned.accept(opened.layout().endpoints());
             opened.awaitReady(READY_TIMEOUT);
             return ready(opened);
         } catch (ClusterException failure) {

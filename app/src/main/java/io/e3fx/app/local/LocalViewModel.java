@@ -133,13 +133,17 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return experiments;
     }
 
-    /** Starts the cluster, with three members if it is new, and calls {@code ready} when the members are ready. */
-    public void start(Consumer<List<Endpoint>> ready) {
-        start(ClusterSpec.ANY, ready);
+    /** Starts the cluster, with three members if it is new. */
+    public void start(Consumer<List<Endpoint>> show) {
+        start(ClusterSpec.ANY, show);
     }
 
-    /** Starts the cluster, creating it from {@code spec} if it is new. */
-    public void start(ClusterSpec spec, Consumer<List<Endpoint>> ready) {
+    /**
+     * Starts the cluster, creating it from {@code spec} if it is new.
+     *
+     * @param show receives the endpoints once the processes exist, and again if the ready cluster has different ones
+     */
+    public void start(ClusterSpec spec, Consumer<List<Endpoint>> show) {
         if (phase.get() != Phase.STOPPED) {
             return;
         }
@@ -148,7 +152,24 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         unreportedChange = Optional.empty();
         failure.set(Optional.empty());
         progress.set(StartProgress.initial());
-        background.run(() -> control.start(spec, this::prepared, events::add), outcome -> started(outcome, ready));
+        Set<List<Endpoint>> shown = new HashSet<>();
+        Consumer<List<Endpoint>> showOnce = now -> {
+            if (shown.add(now)) {
+                show.accept(now);
+            }
+        };
+        Consumer<List<Endpoint>> spawned = now -> background.mailbox().post(() -> {
+            if (isStarting() && !isClosed) {
+                showOnce.accept(now);
+            }
+        });
+        background.run(
+                () -> control.start(spec, this::prepared, spawned, events::add), outcome -> started(outcome, showOnce));
+    }
+
+    @Override
+    public boolean isStarting() {
+        return phase.get() == Phase.STARTING;
     }
 
     /** Adopts members that were left running, if any, and calls {@code ready} with their endpoints. */

@@ -103,6 +103,13 @@ public final class CommandTable {
         entry(command).add(entry(command).denials, reason);
     }
 
+    /** Applies {@link #denyWhen} to all commands registered so far, except one. */
+    public void denyOthersWhen(AppCommand exempt, ObservableValue<Optional<String>> reason) {
+        List.copyOf(entries.keySet()).stream()
+                .filter(command -> !command.equals(exempt))
+                .forEach(command -> denyWhen(command, reason));
+    }
+
     /** Disables the control whenever the command cannot run. */
     public <N extends Node> N bind(AppCommand command, N control) {
         control.disableProperty().bind(enabledProperty(command).not());

@@ -143,6 +143,9 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Restarts the watch, possibly at another member. */
     void reconnect();
 
+    /** Skips the pause before the next attempt to connect. Does not disturb a working connection. */
+    default void retryNow() {}
+
     @Override
     void close();
 }

@@ -310,6 +310,11 @@ public final class Session implements KeyspaceSession, RawRequests {
         watch.restart();
     }
 
+    @Override
+    public void retryNow() {
+        watch.retryNow();
+    }
+
     /** Sends requests only to members connected to the leader, if there are any. Other members return stale data. */
     void use(Map<Endpoint, ObservedState> observedStates) {
         List<Endpoint> connected = observedStates.entrySet().stream()

@@ -68,6 +68,10 @@ final class ClusterTabs implements AutoCloseable {
         return pages(pane.getSelectionModel().getSelectedItem());
     }
 
+    Optional<ClusterPages> titled(String title) {
+        return find(title).flatMap(ClusterTabs::pages);
+    }
+
     /** The clusters that are open, in the order of their tabs. */
     List<ClusterPages> all() {
         return pane.getTabs().stream().flatMap(tab -> pages(tab).stream()).toList();

@@ -22,7 +22,7 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** The window operations that these commands need. */
     interface Place {
-        /** Shows the cluster's startup progress on the welcome page. */
+        /** Shows the cluster's startup progress on the welcome page, unless the cluster's tab is selected. */
         void showStart(LocalViewModel cluster);
 
         /** Shows a cluster in the tab of this title. */
@@ -132,7 +132,7 @@ final class LocalCommands implements LocalClustersView.Actions {
                 }));
     }
 
-    private String title(LocalViewModel cluster) {
+    String title(LocalViewModel cluster) {
         return cluster.isDefault() ? texts.get("local.tab") : texts.get("local.tab.named", cluster.name());
     }
 }

@@ -51,6 +51,7 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
+import javafx.util.Subscription;
 
 /** The main window: the menu, a tab for the welcome page and for each cluster, and the status bar. */
 public final class MainWindow implements PagesHost, AutoCloseable {
@@ -80,7 +81,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.stage = stage;
         this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
-        this.local = new LocalCommands(clusters, place(), this, context.background(), context.texts());
+        LocalTabs localTabs = new LocalTabs();
+        this.local = new LocalCommands(clusters, localTabs, this, context.background(), context.texts());
         this.theme = theme;
         this.settingsStore = settingsStore;
         this.context = context;
@@ -101,7 +103,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 new KeepRunningItem(shown.map(local::selected), context.texts()),
                 commands,
                 shown.map(page -> page.map(Workspace::commands).orElse(null)));
-        palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.texts());
+        palette = new CommandPalette(
+                menu.bar().getMenus(), () -> workspace().filter(page -> !page.isWaiting()), context.texts());
         register();
         BorderPane root = new BorderPane(tabs.pane(), top(menu), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
@@ -127,8 +130,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                         .subscribe((_, _) -> showStatus()));
         subscriptions.add(theme.appearanceProperty().subscribe(settingsStore::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
-        clusters.onEach(cluster -> subscriptions.add(LocalNotifications.install(
-                cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
+        clusters.onEach(cluster -> subscriptions.add(
+                LocalNotifications.install(cluster, this, () -> localTabs.showsFailureOf(cluster), context.texts())));
+        clusters.onEach(cluster -> subscriptions.add(localTabs.follow(cluster, local.title(cluster))));
         clusters.onEach(
                 cluster -> subscriptions.add(cluster.keepRunningWhen(settingsStore.keepsClustersRunningProperty())));
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
@@ -145,43 +149,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         connections.reopen(settingsStore.settings().clusters().open());
         subscriptions.add(tabs.onChange(() -> settingsStore.rememberOpen(tabs.connections())));
         clusters.adopt(local::show);
-    }
-
-    private LocalCommands.Place place() {
-        return new LocalCommands.Place() {
-            @Override
-            public void showStart(LocalViewModel cluster) {
-                tabs.showWelcome();
-                welcome.showStart(cluster);
-            }
-
-            @Override
-            public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
-                openLocal(
-                        title,
-                        ConnectionSettings.of(endpoints)
-                                .in(context.environment())
-                                .withSeparator(settingsStore.separator()),
-                        actions);
-            }
-
-            @Override
-            public void close(String title) {
-                tabs.close(title);
-            }
-        };
-    }
-
-    private void openLocal(String title, ConnectionSettings access, MemberActions actions) {
-        if (tabs.reopen(title, access, again -> pages(again, actions))) {
-            focusPage();
-            return;
-        }
-        subscriptions.add(context.background().runInterruptibly(() -> ApiSearch.of(access), api -> {
-            ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api.orElse(ApiVersion.V3)));
-            tabs.open(title, found, () -> pages(found, actions), Optional.empty());
-            focusPage();
-        }));
     }
 
     /** Opens a cluster in its own tab and saves its address, but no secrets. */
@@ -319,7 +286,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others = tabs.all().stream()
                 .map(ClusterPages::shown)
-                .filter(other -> !other.equals(page) && !other.isSnapshot())
+                .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isWaiting())
                 .toList();
         Consumer<Workspace> shown = other -> {
             tabs.show(other.cluster());
@@ -420,6 +387,109 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private void closeTab() {
         if (workspace().filter(Workspace::closeShownTab).isEmpty()) {
             tabs.closeSelected();
+        }
+    }
+
+    /** Opens a local cluster's tab while its members start, and connects or closes it when the start ends. */
+    private final class LocalTabs implements LocalCommands.Place {
+
+        @Override
+        public void showStart(LocalViewModel cluster) {
+            if (!isSelected(cluster)) {
+                tabs.showWelcome();
+                welcome.showStart(cluster);
+            }
+        }
+
+        @Override
+        public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
+            ConnectionSettings access =
+                    ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator());
+            Consumer<ApiVersion> open = api -> {
+                ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api));
+                tabs.open(title, found, () -> pages(found, actions), Optional.empty());
+                focusPage();
+            };
+            if (tabs.reopen(title, access, again -> pages(again, actions))) {
+                focusPage();
+            } else if (actions.isStarting()) {
+                open.accept(ApiVersion.V3);
+                // The page is disabled, so the focus could otherwise move to Cancel.
+                tabs.pane().requestFocus();
+            } else {
+                searchApi(access, open);
+            }
+        }
+
+        @Override
+        public void close(String title) {
+            tabs.close(title);
+        }
+
+        /** Whether the welcome page shows the cluster's failure, or is about to. */
+        boolean showsFailureOf(LocalViewModel cluster) {
+            return tabs.isWelcome() ? welcome.shows(cluster) : cluster.isStarting() && isSelected(cluster);
+        }
+
+        Subscription follow(LocalViewModel cluster, String title) {
+            return cluster.phaseProperty()
+                    .subscribe((before, now) -> tabs.titled(title).ifPresent(pages -> {
+                        if (now == LocalViewModel.Phase.RUNNING) {
+                            connect(cluster, pages);
+                        } else if (before == LocalViewModel.Phase.STARTING) {
+                            abandon(cluster, title, pages);
+                        } else if (cluster.isStarting()) {
+                            showStatus();
+                        }
+                    }));
+        }
+
+        private void connect(LocalViewModel cluster, ClusterPages pages) {
+            boolean isNew = pages.shown().isWaiting();
+            pages.connect();
+            if (!isNew) {
+                return;
+            }
+            showStatus();
+            focusIfSelected(cluster);
+            searchApi(pages.access(), api -> {
+                if (api == ApiVersion.V2 && tabs.all().contains(pages)) {
+                    pages.show(api);
+                    focusIfSelected(cluster);
+                }
+            });
+        }
+
+        private void abandon(LocalViewModel cluster, String title, ClusterPages pages) {
+            boolean isNew = pages.all().stream().anyMatch(Workspace::isWaiting);
+            boolean hasFailed = cluster.failureProperty().get().isPresent();
+            if (isSelected(cluster) && (isNew || hasFailed)) {
+                tabs.showWelcome();
+                if (hasFailed && !welcome.shows(cluster)) {
+                    welcome.showStart(cluster);
+                }
+            }
+            if (isNew) {
+                tabs.close(title);
+            }
+            showStatus();
+        }
+
+        private void searchApi(ConnectionSettings access, Consumer<ApiVersion> found) {
+            subscriptions.add(context.background()
+                    .runInterruptibly(() -> ApiSearch.of(access).orElse(ApiVersion.V3), found));
+        }
+
+        private void focusIfSelected(LocalViewModel cluster) {
+            if (isSelected(cluster)) {
+                focusPage();
+            }
+        }
+
+        private boolean isSelected(LocalViewModel cluster) {
+            return workspace()
+                    .filter(page -> page.cluster().memberActions().equals(cluster))
+                    .isPresent();
         }
     }
 }

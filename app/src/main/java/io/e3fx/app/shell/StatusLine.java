@@ -100,6 +100,8 @@ final class StatusLine {
         ConnectionStatus status = cluster.statusProperty().get();
         if (workspace.isSnapshot()) {
             state(Icon.BOOK, "status.snapshot");
+        } else if (cluster.isStarting()) {
+            state(Icon.STARTING, "status.starting");
         } else {
             switch (status.state()) {
                 case CONNECTING -> state(Icon.STARTING, "status.connecting");

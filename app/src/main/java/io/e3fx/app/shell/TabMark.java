@@ -33,8 +33,10 @@ final class TabMark extends HBox {
 
     void show(ClusterViewModel cluster) {
         Banner.Tone tone = cluster.statusProperty().get().tone();
-        Optional<Badge> problem =
-                outage(cluster).map(name -> new Badge(texts.get(name), tone)).or(cluster.health()::badge);
+        Optional<Badge> problem = outage(cluster)
+                .map(name -> new Badge(texts.get(name), tone))
+                .or(cluster.health()::badge)
+                .filter(_ -> !cluster.isStarting());
         badge.setText(problem.map(Badge::text).orElse(""));
         problem.ifPresent(shown -> Nodes.style(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
     }

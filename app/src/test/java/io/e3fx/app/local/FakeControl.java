@@ -40,7 +40,11 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(
+            ClusterSpec spec,
+            Consumer<List<MemberLayout>> prepared,
+            Consumer<List<Endpoint>> spawned,
+            Consumer<ClusterEvent> events) {
         listener = events;
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());

@@ -19,7 +19,7 @@ class LocalClusterControlTest {
         Path file = Files.createFile(folder.resolve("clusters"));
         Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
         LocalClusterControl control = new LocalClusterControl(file.resolve("default"), new ClusterTexts(chinese));
-        assertThat(control.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
+        assertThat(control.start(ClusterSpec.ANY, _ -> {}, _ -> {}, _ -> {}))
                 .isInstanceOfSatisfying(
                         ClusterControl.Outcome.Failed.class,
                         failed -> assertThat(failed.message()).startsWith("无法使用文件夹"));

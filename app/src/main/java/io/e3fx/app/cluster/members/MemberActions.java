@@ -42,6 +42,11 @@ public interface MemberActions {
 
     void stop();
 
+    /** Whether the app is starting the cluster and still waits for its members. */
+    default boolean isStarting() {
+        return false;
+    }
+
     /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
     boolean isStopped();
 

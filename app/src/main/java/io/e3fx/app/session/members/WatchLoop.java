@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private final TreePath directory;
     private final ClusterIdentity cluster;
     private final Semaphore restarts = new Semaphore(0);
+    private final Semaphore retries = new Semaphore(0);
     private final Consumer<? super WatchUpdate> sink;
     private final Scheduler clock;
     private volatile @Nullable WatchStream current;
@@ -103,7 +105,11 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                     restarts.acquire();
                     isSuspended = false;
                 } else {
-                    clock.sleep(pause);
+                    var _ = clock.await(
+                            pause,
+                            nanos -> retries.tryAcquire(nanos, TimeUnit.NANOSECONDS)
+                                    ? Optional.of(true)
+                                    : Optional.empty());
                 }
             }
         } catch (InterruptedException _) {
@@ -115,6 +121,11 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     public void restart() {
         restarts.release();
         closeStream();
+    }
+
+    /** Skips the current or the next pause between attempts. */
+    public void retryNow() {
+        retries.release();
     }
 
     /** Whether the cluster has denied the watch, in which case the credentials must not be resent automatically. */

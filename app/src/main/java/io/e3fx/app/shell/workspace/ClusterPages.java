@@ -123,6 +123,13 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return counts.get().serves(access().api().other());
     }
 
+    /** Connects all pages without delay, because the local cluster has become ready. */
+    public void connect() {
+        pages.values().forEach(Workspace::connect);
+        show(shown());
+        countIfVisible();
+    }
+
     /** Shows the page of this keyspace. */
     public void show(ApiVersion api) {
         Workspace page = pages.get(api);
@@ -133,7 +140,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     public void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
-        if (snapshot.isEmpty()) {
+        if (snapshot.isEmpty() && !page.isWaiting()) {
             timeline.follow(page.cluster().session(), page.cluster().members());
         }
         setCenter(page);
@@ -184,7 +191,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private void countIfVisible() {
         boolean isCounting = !isClosed && isOnScreen.getValue();
         keyspaces.setHidden(!isCounting);
-        pages.values().forEach(page -> page.keys().counts().setActive(isCounting));
+        pages.values().forEach(page -> page.keys().counts().setActive(isCounting && !page.isWaiting()));
     }
 
     /** Updates the key counts. The count of an open keyspace comes from its key tree. */

@@ -223,6 +223,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return leaseClock;
     }
 
+    /** Whether the page is not connected because its local cluster is still starting. */
+    public boolean isStarting() {
+        return memberActions.isStarting() && !status.get().isConnected();
+    }
+
     /** The experiments; absent unless the cluster is local. */
     public Optional<ExperimentsViewModel> experiments() {
         return memberActions instanceof LocalViewModel local ? Optional.of(local.experiments()) : Optional.empty();

@@ -26,6 +26,7 @@ final class StaleBanner {
     private final MemberDataViewModel memberData;
     private final PageContext context;
     private final Button start;
+    private final Button cancel;
     private final Button retry;
     private final Button showOther;
     private final Button signIn;
@@ -58,6 +59,9 @@ final class StaleBanner {
         this.memberData = memberData;
         this.context = context;
         this.start = small(Icon.START, "stale.start", startLocal);
+        this.cancel = small(Icon.CLOSE, "local.cancel", members::stop);
+        cancel.setId("cancel-start");
+        Nodes.ignoreDoubleClicks(cancel);
         this.retry = small(Icon.RESTART, "stale.retry", () -> {
             tunnel.ifPresent(SshTunnel::retry);
             reconnect.run();
@@ -78,6 +82,10 @@ final class StaleBanner {
 
     /** Updates the banner. Call it periodically, since the text includes the age of the data. */
     void show(ConnectionStatus now) {
+        if (members.isStarting() && !now.isConnected()) {
+            banner.display(Banner.Tone.INFO, context.texts().get("local.starting"), "", cancel);
+            return;
+        }
         if (now.state() == ConnectionStatus.State.OUTDATED) {
             warn(now, "stale.outdated", "", refresh);
             return;

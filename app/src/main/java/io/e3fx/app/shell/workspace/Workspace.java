@@ -85,7 +85,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Builds the page and connects to the cluster. Closing the page also closes {@code cluster}. */
+    /**
+     * Builds the page and connects to the cluster, or waits for {@link #connect} if the cluster is starting. Closing the
+     * page also closes {@code cluster}.
+     */
     public Workspace(
             ClusterViewModel cluster,
             ObservableValue<KeyCounts> counts,
@@ -193,7 +196,31 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.add(permissions.follow());
         subscriptions.add(settingsStore.productionProperty().subscribe(this::markProduction));
         subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
-        cluster.start();
+        if (cluster.isStarting()) {
+            setDisable(true);
+            commands.denyOthersWhen(
+                    AppCommand.FOCUS_BANNER,
+                    disableProperty()
+                            .map(waits ->
+                                    Optional.of(texts.get("local.starting")).filter(_ -> waits)));
+        } else {
+            cluster.start();
+        }
+    }
+
+    /** Whether the page was built while its cluster was starting, and has not sent a request yet. */
+    public boolean isWaiting() {
+        return isDisable();
+    }
+
+    /** Connects without delay, because the cluster has become ready. */
+    void connect() {
+        if (isWaiting()) {
+            cluster.start();
+            setDisable(false);
+        } else {
+            cluster.session().retryNow();
+        }
     }
 
     public ClusterViewModel cluster() {

@@ -1,0 +1,144 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterControl.Outcome;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LocalStartTest extends KitWindow {
+
+    private static final String WAITING = "Waiting for the members to start";
+    private static final Optional<Outcome> FAILURE = Optional.of(new Outcome.Failed("the disk is full", List.of()));
+
+    private KitClusterControl control;
+    private CompletableFuture<Optional<Outcome>> startup;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        control = new KitClusterControl(folder, cluster, kit.clock());
+        return control;
+    }
+
+    @BeforeEach
+    void clickStart() {
+        start("#start-local");
+    }
+
+    @Test
+    void tabSendsNothingUntilTheClusterIsReady() {
+        Workspace page = driver.workspace();
+        List<LoggedRequest> requests = new CopyOnWriteArrayList<>();
+        driver.robot().interact(() -> {
+            page.cluster().onRequests(requests::addAll);
+            page.run(AppCommand.REFRESH);
+        });
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(requests).isEmpty();
+        assertThat(driver.count("#banners .banner.danger")).isZero();
+        assertThat(canCreateKeys()).isFalse();
+
+        finish(Optional.empty());
+
+        assertThat(driver.workspace()).isSameAs(page);
+        assertThat(driver.shows("Live")).isTrue();
+        assertThat(driver.shows(WAITING)).isFalse();
+        assertThat(canCreateKeys()).isTrue();
+        assertThat(FxExtension.onFx(page::isFocusWithin)).isTrue();
+    }
+
+    @Test
+    void cancelClosesTheTab() {
+        driver.click("#cancel-start");
+
+        assertThat(driver.count(".marked-tab")).isZero();
+        assertThat(driver.isUsable("#start-local")).isTrue();
+    }
+
+    @Test
+    void failureClosesTheTabAndOffersARetry() {
+        finish(FAILURE);
+
+        assertThat(driver.count(".marked-tab")).isZero();
+        assertThat(driver.showsToast("the disk is full")).isFalse();
+        assertThat(driver.shows("the disk is full")).isTrue();
+        start("Retry");
+    }
+
+    @Test
+    void closedTabStaysClosed() {
+        driver.press(KeyCode.SHORTCUT, KeyCode.W);
+        finish(Optional.empty());
+
+        assertThat(driver.hasWorkspace()).isFalse();
+        assertThat(driver.isUsable("#stop-local")).isTrue();
+    }
+
+    @Test
+    void restartReconnectsTheOpenTabWithoutBackoff() {
+        Workspace page = driver.workspace();
+        finish(Optional.empty());
+        stop();
+        start("Start cluster");
+        finish(Optional.empty());
+
+        assertThat(driver.workspace()).isSameAs(page);
+        assertThat(driver.shows("Live")).isTrue();
+    }
+
+    @Test
+    void failedRestartKeepsTheTab() {
+        finish(Optional.empty());
+        stop();
+        start("Start cluster");
+        finish(FAILURE);
+
+        assertThat(driver.count(".marked-tab")).isOne();
+        assertThat(driver.shows("the disk is full")).isTrue();
+    }
+
+    @Test
+    void showsV2IfOnlyItHasKeys() throws Throwable {
+        finish(Optional.empty());
+        cluster.putV2("/k", "v");
+        restart(() -> {});
+        start("#start-local");
+        finish(Optional.empty());
+
+        assertThat(driver.workspace().cluster().session().access().api()).isEqualTo(ApiVersion.V2);
+    }
+
+    private void start(String button) {
+        startup = control.holdStart();
+        driver.click(button);
+        driver.expect("the starting tab", () -> driver.shows("Starting…") && driver.shows(WAITING));
+    }
+
+    private void finish(Optional<Outcome> failure) {
+        startup.complete(failure);
+        driver.settle();
+    }
+
+    private void stop() {
+        driver.robot().interact(driver.workspace().cluster().memberActions()::stop);
+        driver.advance(Duration.ofSeconds(10));
+    }
+
+    private boolean canCreateKeys() {
+        return FxExtension.onFx(driver.workspace().commands().enabledProperty(AppCommand.NEW_KEY)::get);
+    }
+}

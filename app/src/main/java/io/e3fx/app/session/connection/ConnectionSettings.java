@@ -18,6 +18,7 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
+import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import javax.net.ssl.SSLContext;
  * @param cautions the safeguards that apply to writes
  * @param separator the path separator for v3 keys, one of {@link TreePath#SEPARATORS}
  * @param ssh carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
+ * @param metricsUrl the scheme, host and port of a separate metrics listener
  */
 public record ConnectionSettings(
         List<Endpoint> endpoints,
@@ -48,6 +50,7 @@ public record ConnectionSettings(
         Set<WriteCaution> cautions,
         char separator,
         Optional<SshTunnel> ssh,
+        Optional<URI> metricsUrl,
         Environment environment) {
 
     /** The TLS files and their parsed contents. */
@@ -97,6 +100,7 @@ public record ConnectionSettings(
                 cautions,
                 separator,
                 Optional.empty(),
+                Optional.empty(),
                 Environment.SYSTEM);
     }
 
@@ -113,7 +117,7 @@ public record ConnectionSettings(
 
     public ConnectionSettings with(AddressMap other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
+                endpoints, credentials, tls, other, start, api, cautions, separator, ssh, metricsUrl, environment);
     }
 
     /** Returns a copy with the given endpoint first. */
@@ -121,7 +125,7 @@ public record ConnectionSettings(
         List<Endpoint> ordered =
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
         return new ConnectionSettings(
-                ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, environment);
+                ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, metricsUrl, environment);
     }
 
     public ConnectionSettings through(SshTunnel tunnel) {
@@ -135,12 +139,18 @@ public record ConnectionSettings(
                 cautions,
                 separator,
                 Optional.of(tunnel),
+                metricsUrl,
                 environment);
     }
 
     public ConnectionSettings in(Environment other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, other);
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, metricsUrl, other);
+    }
+
+    public ConnectionSettings withMetricsUrl(Optional<URI> url) {
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, url, environment);
     }
 
     public Scheduler scheduler() {
@@ -163,18 +173,48 @@ public record ConnectionSettings(
 
     public ConnectionSettings startingAt(TreePath directory) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh, environment);
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                directory,
+                api,
+                cautions,
+                separator,
+                ssh,
+                metricsUrl,
+                environment);
     }
 
     public ConnectionSettings with(ApiVersion other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh, environment);
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                other,
+                cautions,
+                separator,
+                ssh,
+                metricsUrl,
+                environment);
     }
 
     /** Returns a copy with another v3 separator and the root as its start directory. */
     public ConnectionSettings withSeparator(char other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, TreePath.ROOT, api, cautions, other, ssh, environment);
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                TreePath.ROOT,
+                api,
+                cautions,
+                other,
+                ssh,
+                metricsUrl,
+                environment);
     }
 
     /**
@@ -184,7 +224,17 @@ public record ConnectionSettings(
     public ConnectionSettings as(Credentials login, Accounts accounts) {
         TreePath directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
         return new ConnectionSettings(
-                endpoints, Optional.of(login), tls, addresses, directory, api, cautions, separator, ssh, environment);
+                endpoints,
+                Optional.of(login),
+                tls,
+                addresses,
+                directory,
+                api,
+                cautions,
+                separator,
+                ssh,
+                metricsUrl,
+                environment);
     }
 
     private TreePath readable(String user, Accounts accounts) {
@@ -208,7 +258,7 @@ public record ConnectionSettings(
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, more, separator, ssh, environment);
+                endpoints, credentials, tls, addresses, start, api, more, separator, ssh, metricsUrl, environment);
     }
 
     /** The start directory; in the v2 API always a path with slashes. */

@@ -221,8 +221,14 @@ public final class NodeCache {
                 write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
                 client.exists(TreePath.of("/training"));
             }
+            // The first requests of the app and of ps.
+            client.members();
+            client.stats();
+            client.keys().findInTree(TreePath.ROOT);
             write(client, Write.delete(Key.of("/training")));
         }
+        MemberAdmin.of(member).faults();
+        MemberAdmin.of(member).quota();
     }
 
     private static void write(V3Client client, Write write) throws EtcdException {

@@ -67,7 +67,7 @@ class ArchitectureTest {
             session.check: session.connection session.members ssh
             session.connection: session.v2 ssh
             session.history:
-            session.maintenance: session.members
+            session.maintenance:
             session.members: session.connection
             session.requests:
             session.v2:
@@ -166,8 +166,6 @@ class ArchitectureTest {
                         "cluster.auth.AccountSelection",
                         "local.NewCluster",
                         "local.logs.LogBuffer",
-                        "cluster.health.Observations",
-                        "cluster.health.HealthHistory",
                         "cluster.health.KeyComparison",
                         "cluster.members.MemberLink",
                         "cluster.members.MemberCommand"))

@@ -2,9 +2,9 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;

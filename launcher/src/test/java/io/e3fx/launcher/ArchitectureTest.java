@@ -46,6 +46,7 @@ class ArchitectureTest {
             cluster.process: cluster.spec
             cluster.spec:
             experiment: cluster..
+            health:
             usage:
             """);
 
@@ -60,6 +61,7 @@ class ArchitectureTest {
             kv: .
             lease: .
             maintenance: . transport
+            members: . cluster maintenance transport
             tls: transport
             transport:
             tree: . kv

@@ -2,12 +2,12 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.EnumSet;

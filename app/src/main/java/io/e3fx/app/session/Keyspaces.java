@@ -2,8 +2,6 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RequestLog;
@@ -14,6 +12,8 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.InstantSource;

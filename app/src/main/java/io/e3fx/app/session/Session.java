@@ -3,7 +3,6 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
-import io.e3fx.app.session.connection.Hosts;
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.history.EtcdRevisions;
 import io.e3fx.app.session.history.PastKeys;
@@ -11,14 +10,8 @@ import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.members.EtcdWriteProbe;
 import io.e3fx.app.session.members.MemberData;
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.MemberLocator;
 import io.e3fx.app.session.members.MemberPollLoop;
 import io.e3fx.app.session.members.MemberReads;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.members.WriteProbe;
@@ -37,6 +30,12 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.members.Hosts;
+import io.e3fx.client.members.MemberLocator;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
@@ -44,6 +43,7 @@ import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
+import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
 import java.util.List;
@@ -143,7 +143,6 @@ public final class Session implements KeyspaceSession, RawRequests {
                 TwinCheck.of(anyClusterClient),
                 member -> probes.readMetrics(member, POLL_RESPONSE),
                 executor,
-                clock,
                 probing.andThen(members),
                 observedStates.andThen(this::use));
         this.loops = List.of(

@@ -1,6 +1,7 @@
 package io.e3fx.app.ui;
 
 import io.e3fx.keyspace.task.Messages;
+import io.e3fx.launcher.health.FindingText;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 public final class Texts implements Messages {
 
     private final ResourceBundle bundle;
+    private final ResourceBundle findings;
     private final List<String> suffixes;
 
     public Texts(ResourceBundle bundle) {
@@ -22,15 +24,18 @@ public final class Texts implements Messages {
 
     private Texts(ResourceBundle bundle, List<String> suffixes) {
         this.bundle = bundle;
+        this.findings = bundle(FindingText.BUNDLE, bundle.getLocale());
         this.suffixes = suffixes;
     }
 
     /** The product's texts in the language of {@link Locale.Category#DISPLAY}, or else in English. */
     public static Texts load() {
-        return new Texts(ResourceBundle.getBundle(
-                "io.e3fx.app.messages",
-                Locale.getDefault(Locale.Category.DISPLAY),
-                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES)));
+        return new Texts(bundle("io.e3fx.app.messages", Locale.getDefault(Locale.Category.DISPLAY)));
+    }
+
+    private static ResourceBundle bundle(String name, Locale locale) {
+        return ResourceBundle.getBundle(
+                name, locale, ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
     /** Returns texts that look up {@code NAME.VARIANT} first and fall back to these texts. */
@@ -46,18 +51,19 @@ public final class Texts implements Messages {
      */
     @Override
     public String get(String name, Object... arguments) {
-        String pattern = bundle.getString(suffixes.stream()
+        String key = suffixes.stream()
                 .map(name::concat)
-                .filter(bundle::containsKey)
+                .filter(this::has)
                 .findFirst()
-                .orElse(name));
+                .orElse(name);
+        String pattern = (findings.containsKey(key) ? findings : bundle).getString(key);
         return arguments.length == 0
                 ? pattern
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
     boolean has(String name) {
-        return bundle.containsKey(name);
+        return bundle.containsKey(name) || findings.containsKey(name);
     }
 
     /** Joins the non-empty sentences with the language's sentence separator. */

@@ -4,8 +4,8 @@ import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.RequestListener;
 import io.e3fx.launcher.usage.Space;

@@ -8,7 +8,6 @@ import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberPollLoop;
-import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
@@ -22,6 +21,7 @@ import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
@@ -201,15 +201,7 @@ class SessionTest {
             WatchLoop watch =
                     new WatchLoop(other, TreePath.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
             MemberPollLoop poll = new MemberPollLoop(
-                    other,
-                    access,
-                    watch,
-                    TwinCheck.of(other),
-                    _ -> Optional.empty(),
-                    interrupted,
-                    kit.clock(),
-                    _ -> {},
-                    _ -> {});
+                    other, access, watch, TwinCheck.of(other), _ -> Optional.empty(), interrupted, _ -> {}, _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("the interrupt is preserved").isTrue();
         }

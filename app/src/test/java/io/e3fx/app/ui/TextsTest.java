@@ -14,6 +14,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextsTest {
 
@@ -33,10 +35,11 @@ class TextsTest {
         assertThat(variant.get("status.live")).isEqualTo(Texts.load().get("status.live"));
     }
 
-    @Test
-    void chineseBundleHasSameKeysAndPlaceholders() throws IOException {
-        Properties english = read("messages.properties");
-        Properties chinese = read("messages_zh_Hans.properties");
+    @ParameterizedTest
+    @ValueSource(strings = {"app/messages", "launcher/health/findings"})
+    void chineseBundleHasSameKeysAndPlaceholders(String bundle) throws IOException {
+        Properties english = read(bundle + ".properties");
+        Properties chinese = read(bundle + "_zh_Hans.properties");
 
         assertThat(chinese.stringPropertyNames()).isEqualTo(english.stringPropertyNames());
         assertThat(english.stringPropertyNames()).allSatisfy(name -> {
@@ -57,8 +60,7 @@ class TextsTest {
 
     private static Properties read(String name) throws IOException {
         try (Reader in = new InputStreamReader(
-                Objects.requireNonNull(Texts.class.getResourceAsStream("/io/e3fx/app/" + name)),
-                StandardCharsets.UTF_8)) {
+                Objects.requireNonNull(Texts.class.getResourceAsStream("/io/e3fx/" + name)), StandardCharsets.UTF_8)) {
             Properties texts = new Properties();
             texts.load(in);
             return texts;

@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.ui.Banner;
+import io.e3fx.launcher.health.FindingText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class FindingsView extends VBox {
 
         row.banner()
                 .display(
-                        finding.finding().tone(),
+                        HealthViewModel.tone(finding.finding()),
                         finding.title(),
                         finding.remedy(),
                         row.buttons().toArray(Node[]::new));

@@ -1,14 +1,18 @@
 package io.e3fx.app.cluster.health;
 
-import io.e3fx.app.cluster.members.KnownCause;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.health.HealthHistory;
+import io.e3fx.launcher.health.KnownCause;
+import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.Observations;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -96,17 +100,26 @@ public final class HealthViewModel {
                         now)
                 .findings();
         badge = found.stream()
-                .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, finding.tone())).stream())
+                .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
         Texts advice = causes.isEmpty() ? texts : texts.variant("local");
         findings.set(found.stream()
-                .map(finding -> FindingText.of(finding, now, advice))
+                .map(finding -> FindingText.of(finding, now, advice::get))
                 .toList());
         banners.set(found.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
                 .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
-                .map(finding -> FindingText.of(finding, now, advice))
+                .map(finding -> FindingText.of(finding, now, advice::get))
                 .toList());
+    }
+
+    /** The colour of the finding, wherever it is shown. */
+    static Banner.Tone tone(Finding finding) {
+        return switch (finding.severity()) {
+            case CRITICAL -> Banner.Tone.DANGER;
+            case WARNING -> finding.isDown() ? Banner.Tone.DANGER : Banner.Tone.WARNING;
+            case UNCHECKED, INFO -> Banner.Tone.INFO;
+        };
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.session.members.MemberReads.Replica;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyNode;
 import java.util.ArrayList;
 import java.util.Comparator;

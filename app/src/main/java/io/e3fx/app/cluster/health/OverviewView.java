@@ -6,6 +6,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.FindingText;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;

@@ -1,9 +1,9 @@
 package io.e3fx.app.cluster.members;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.InstantSource;

@@ -1,7 +1,8 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.health.KnownCause;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,5 +43,15 @@ enum MemberCommand {
         return Stream.concat(now.stream(), IN_ANY_STATE.stream())
                 .filter(command -> command != HEAL || hasFault)
                 .toList();
+    }
+
+    static List<MemberCommand> remedies(KnownCause cause) {
+        return switch (cause) {
+            case KILLED, STOPPED -> List.of(START);
+            case FAILED -> List.of(LOG, START);
+            case PAUSED -> List.of(RESUME);
+            case ISOLATED, PARTITIONED, DELAYED -> List.of(HEAL);
+            case STARTING, STOPPING, CLUSTER_STOPPED -> List.of();
+        };
     }
 }

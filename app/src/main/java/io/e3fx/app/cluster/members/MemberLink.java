@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.text.Sizes;
 import java.net.URI;
 import java.util.List;

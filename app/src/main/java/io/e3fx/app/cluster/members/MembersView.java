@@ -2,7 +2,6 @@ package io.e3fx.app.cluster.members;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
@@ -11,6 +10,8 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
+import io.e3fx.launcher.health.KnownCause;
+import io.e3fx.launcher.health.MemberFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +93,9 @@ public final class MembersView extends VBox {
 
     /** Creates a button for each command that would restore the impaired member. */
     public List<Node> remedies(String member, KnownCause cause) {
-        return cause.remedies().stream().map(command -> remedy(member, command)).toList();
+        return MemberCommand.remedies(cause).stream()
+                .map(command -> remedy(member, command))
+                .toList();
     }
 
     private Node remedy(String member, MemberCommand command) {

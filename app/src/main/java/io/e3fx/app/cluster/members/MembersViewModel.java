@@ -1,10 +1,13 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
+import io.e3fx.launcher.health.KnownCause;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +91,7 @@ public final class MembersViewModel {
     public Map<String, KnownCause> knownCauses() {
         Map<String, KnownCause> causes = new TreeMap<>();
         for (Card card : cards.get()) {
-            KnownCause.of(card, faults.get(), actions)
+            cause(card, faults.get(), actions)
                     .ifPresent(cause -> causes.put(card.member().name(), cause));
         }
         return causes;
@@ -151,5 +154,40 @@ public final class MembersViewModel {
                 .findFirst()
                 .map(member::named)
                 .orElse(member);
+    }
+
+    private static Optional<KnownCause> cause(Card card, List<InjectedFault> faults, MemberActions actions) {
+        String name = card.member().name();
+        if (actions.isStopped()) {
+            return Optional.of(KnownCause.CLUSTER_STOPPED);
+        }
+        return card.process().flatMap(process -> switch (process) {
+            case ProcessState.Stopped _ ->
+                Optional.of(
+                        actions.lastFault(name)
+                                        .filter(fault -> fault.command() instanceof ClusterCommand.Kill)
+                                        .isPresent()
+                                ? KnownCause.KILLED
+                                : KnownCause.STOPPED);
+            case ProcessState.Failed failed -> Optional.of(failed.isKilled() ? KnownCause.KILLED : KnownCause.FAILED);
+            case ProcessState.Paused _ -> Optional.of(KnownCause.PAUSED);
+            case ProcessState.Stopping _ -> Optional.of(KnownCause.STOPPING);
+            case ProcessState.Starting _
+            when !card.member().observedState().isConnected() -> Optional.of(KnownCause.STARTING);
+            // Injected faults affect only peer traffic, so they are no cause if the member does not respond to the app.
+            case ProcessState.Up _ ->
+                faults.stream()
+                        .filter(fault -> fault.member().equals(name)
+                                && card.member().observedState().isUp())
+                        .map(MembersViewModel::cause)
+                        .min(Comparator.naturalOrder());
+        });
+    }
+
+    private static KnownCause cause(InjectedFault fault) {
+        return switch (fault.kind()) {
+            case PARTITION -> fault.isolates() ? KnownCause.ISOLATED : KnownCause.PARTITIONED;
+            case DELAY -> KnownCause.DELAYED;
+        };
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

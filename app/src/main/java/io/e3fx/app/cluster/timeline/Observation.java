@@ -2,7 +2,7 @@ package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
-import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;

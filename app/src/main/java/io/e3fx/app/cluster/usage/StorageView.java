@@ -2,11 +2,11 @@ package io.e3fx.app.cluster.usage;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.usage.StorageViewModel.State;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;

@@ -1,8 +1,8 @@
 package io.e3fx.app.cluster.usage;
 
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.Usage;

@@ -2,11 +2,11 @@ package io.e3fx.app.session.check;
 
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.MemberLocator;
-import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.members.MemberLocator;
+import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,10 @@ final class AdvertisedUrls {
         // Skip the check for another cluster with the same IDs. No keys are read here, and the session runs that check
         // later.
         this.locator = new MemberLocator(
-                access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
+                access.entered(),
+                access.scheduler(),
+                new MemberPoller(client, access.scheduler())::poll,
+                (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }
 
     /**

@@ -11,7 +11,9 @@ import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
+import io.e3fx.client.members.EnteredAddresses;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
@@ -369,12 +371,8 @@ public record ConnectionSettings(
                 : ConnectionWriteRule.State.ALLOWED;
     }
 
-    /**
-     * Whether requests may be sent to this endpoint. A TLS connection is never downgraded to an advertised http URL.
-     */
-    public boolean allowsEndpoint(Endpoint member) {
-        boolean isSecure = endpoints.stream().allMatch(Endpoint::isSecure);
-        return !isSecure || member.isSecure();
+    public EnteredAddresses entered() {
+        return new EnteredAddresses(endpoints, addresses.reachable());
     }
 
     /** Whether TLS is used without certificate verification, so that another server could impersonate the cluster. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.Tunnel;

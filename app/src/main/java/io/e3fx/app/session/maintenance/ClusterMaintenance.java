@@ -1,12 +1,13 @@
 package io.e3fx.app.session.maintenance;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.MaintenanceMembers;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,12 +4,13 @@ import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
 
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.MaintenanceMembers;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;

@@ -1,6 +1,5 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
@@ -9,6 +8,7 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.maintenance.FakeMaintenance;
 import io.e3fx.app.session.members.MemberReads.Replica;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Retries;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.Iterator;

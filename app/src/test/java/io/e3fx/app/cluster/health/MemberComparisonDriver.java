@@ -1,9 +1,9 @@
 package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.session.members.MemberReads;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;

@@ -1,24 +1,28 @@
 package io.e3fx.app.cluster.health;
 
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
+import static io.e3fx.client.members.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.client.members.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.cluster.health.Finding.Check;
-import io.e3fx.app.cluster.health.Finding.Severity;
-import io.e3fx.app.session.connection.Validity;
 import io.e3fx.app.session.maintenance.FakeMaintenance;
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.MemberRoute;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.MemberRoute;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.tls.Validity;
+import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.Finding.Check;
+import io.e3fx.launcher.health.Finding.Severity;
+import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.health.HealthHistory;
+import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.Observations;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -219,7 +223,7 @@ class ObservationsTest {
                 .collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
         List<Finding> findings = new Observations(cluster, history, facts, Map.of(), client, false, now).findings();
         for (Finding finding : findings) {
-            FindingText text = FindingText.of(finding, now, Texts.load());
+            FindingText text = FindingText.of(finding, now, Texts.load()::get);
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));
         }
         return findings;

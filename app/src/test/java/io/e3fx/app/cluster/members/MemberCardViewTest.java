@@ -3,9 +3,9 @@ package io.e3fx.app.cluster.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.maintenance.FakeMaintenance;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.time.InstantSource;
 import java.util.List;

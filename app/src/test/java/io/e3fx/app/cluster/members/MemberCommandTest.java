@@ -2,7 +2,7 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.util.List;
 import java.util.Optional;

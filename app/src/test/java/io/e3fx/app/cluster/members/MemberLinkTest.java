@@ -8,8 +8,8 @@ import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.members.InjectedFault.Kind;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.launcher.health.MemberFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

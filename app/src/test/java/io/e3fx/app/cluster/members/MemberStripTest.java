@@ -2,11 +2,11 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

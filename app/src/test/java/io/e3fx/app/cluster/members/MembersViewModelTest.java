@@ -2,10 +2,10 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.MemberRoute;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.MemberRoute;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.net.URI;

@@ -1,18 +1,18 @@
 package io.e3fx.app.cluster.timeline;
 
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
+import static io.e3fx.client.members.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.client.members.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Duration;

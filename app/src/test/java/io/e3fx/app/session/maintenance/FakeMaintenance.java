@@ -1,6 +1,5 @@
 package io.e3fx.app.session.maintenance;
 
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdError;
@@ -9,6 +8,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.SnapshotStream;

@@ -2,7 +2,9 @@ package io.e3fx.app.session.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,9 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.MemberRoute;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

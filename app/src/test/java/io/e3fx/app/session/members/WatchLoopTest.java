@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RolledBackException;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;

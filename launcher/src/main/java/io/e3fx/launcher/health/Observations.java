@@ -1,15 +1,13 @@
-package io.e3fx.app.cluster.health;
+package io.e3fx.launcher.health;
 
-import io.e3fx.app.cluster.health.Finding.Check;
-import io.e3fx.app.cluster.health.Finding.Severity;
-import io.e3fx.app.cluster.members.KnownCause;
-import io.e3fx.app.session.connection.Validity;
-import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.members.MemberRoute;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.MemberRoute;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.tls.Validity;
+import io.e3fx.launcher.health.Finding.Check;
+import io.e3fx.launcher.health.Finding.Severity;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +28,7 @@ import java.util.stream.Stream;
  * @param causes by member name
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
-record Observations(
+public record Observations(
         ObservedCluster cluster,
         HealthHistory history,
         Map<String, MemberFacts> facts,
@@ -48,7 +46,7 @@ record Observations(
     private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
 
     /** Returns the findings, most severe first. The list is empty only if every check ran and passed. */
-    List<Finding> findings() {
+    public List<Finding> findings() {
         return Stream.of(quorum(), alarms(), quota(), members(), lag(), elections(), certificates(), unchecked())
                 .flatMap(Function.identity())
                 .sorted(Comparator.comparing(Finding::severity))

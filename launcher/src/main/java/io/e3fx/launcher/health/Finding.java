@@ -1,14 +1,12 @@
-package io.e3fx.app.cluster.health;
+package io.e3fx.launcher.health;
 
-import io.e3fx.app.cluster.members.KnownCause;
-import io.e3fx.app.session.members.MemberRoute;
-import io.e3fx.app.ui.Banner;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.MemberRoute;
 import java.time.Instant;
 import java.util.List;
 
 /** A problem of a cluster, or a check that could not be made. Members are given by name. */
-sealed interface Finding {
+public sealed interface Finding {
 
     /** Declared from most to least severe. */
     enum Severity {
@@ -23,15 +21,6 @@ sealed interface Finding {
 
     default Severity severity() {
         return Severity.WARNING;
-    }
-
-    /** The colour of the finding, wherever it is shown. */
-    default Banner.Tone tone() {
-        return switch (severity()) {
-            case CRITICAL -> Banner.Tone.DANGER;
-            case WARNING -> isDown() ? Banner.Tone.DANGER : Banner.Tone.WARNING;
-            case UNCHECKED, INFO -> Banner.Tone.INFO;
-        };
     }
 
     /** Whether this finding reports a member that is not running. */

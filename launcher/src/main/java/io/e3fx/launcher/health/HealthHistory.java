@@ -1,7 +1,7 @@
-package io.e3fx.app.cluster.health;
+package io.e3fx.launcher.health;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.OptionalLong;
  * @param elections when new terms with a leader were first seen
  * @param progress the cluster's Raft index at recent polls, oldest first
  */
-record HealthHistory(
+public record HealthHistory(
         Optional<Instant> leaderlessSince, long raftTerm, List<Instant> elections, List<Progress> progress) {
 
-    static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of());
-    static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
+    public static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of());
+    public static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
     /**
      * Lag is measured in time rather than in entries, because on a busy cluster, members polled a moment apart differ
@@ -31,7 +31,7 @@ record HealthHistory(
 
     record Progress(Instant at, long raftIndex) {}
 
-    HealthHistory after(ObservedCluster cluster, Instant now) {
+    public HealthHistory after(ObservedCluster cluster, Instant now) {
         List<ObservedMember> connected = cluster.members().stream()
                 .filter(member -> member.observedState().isConnected())
                 .toList();

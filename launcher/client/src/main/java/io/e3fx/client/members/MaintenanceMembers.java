@@ -1,9 +1,7 @@
-package io.e3fx.app.session.maintenance;
+package io.e3fx.client.members;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.e3fx.app.session.connection;
+package io.e3fx.client.tls;
 
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -6,7 +6,7 @@ import java.time.Instant;
 /** The validity period of a certificate. */
 public record Validity(Instant notBefore, Instant notAfter) {
 
-    static Validity of(X509Certificate certificate) {
+    public static Validity of(X509Certificate certificate) {
         return new Validity(
                 certificate.getNotBefore().toInstant(),
                 certificate.getNotAfter().toInstant());

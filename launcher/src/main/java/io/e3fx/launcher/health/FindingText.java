@@ -1,7 +1,5 @@
-package io.e3fx.app.cluster.health;
+package io.e3fx.launcher.health;
 
-import io.e3fx.app.cluster.members.KnownCause;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.text.Sizes;
 import java.time.Instant;
@@ -14,11 +12,20 @@ import java.util.List;
  *
  * @param cause an identifier that is stable while the details of the finding change
  */
-record FindingText(String cause, Finding finding, String title, String remedy) {
+public record FindingText(String cause, Finding finding, String title, String remedy) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
-    static FindingText of(Finding finding, Instant now, Texts texts) {
+    /** The resource bundle that holds the texts. */
+    public static final String BUNDLE = "io.e3fx.launcher.health.findings";
+
+    /** Looks up a text of {@link #BUNDLE} and fills in its placeholders. */
+    @FunctionalInterface
+    public interface Texts {
+        String get(String name, Object... arguments);
+    }
+
+    public static FindingText of(Finding finding, Instant now, Texts texts) {
         Words words = new Words(finding, texts);
         return switch (finding) {
             case Finding.NoQuorum(int responding, int voters) ->
@@ -61,17 +68,17 @@ record FindingText(String cause, Finding finding, String title, String remedy) {
         };
     }
 
-    Finding.Severity severity() {
+    public Finding.Severity severity() {
         return finding.severity();
     }
 
-    boolean offersReclaim() {
+    public boolean offersReclaim() {
         return finding instanceof Finding.NearQuota
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
     }
 
     /** Whether this finding only reports a skipped check, and the cluster is known to have a leader. */
-    boolean isMinorGap() {
+    public boolean isMinorGap() {
         return severity() == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)
                         .contains(cause);

@@ -1,16 +1,15 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.connection.AddressMap;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.MemberLocator.Location;
-import io.e3fx.app.session.members.MemberRoute.Kind;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.members.MemberLocator.Location;
+import io.e3fx.client.members.MemberRoute.Kind;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -104,10 +103,11 @@ class MemberLocatorTest {
     @Test
     void mappingReplacesAdvertisedUrlsButNotEnteredAddress() throws Exception {
         servers.putAll(Map.of("here:1", "a", "here:2", "b", "here:3", "a", "b:1", "b"));
-        AddressMap map = new AddressMap(Map.of(
+        Map<Endpoint, Endpoint> map = Map.of(
                 Endpoint.parse("localhost:1"), Endpoint.parse("here:3"),
-                Endpoint.parse("localhost:2"), Endpoint.parse("here:2")));
-        MemberLocator locator = new MemberLocator(access("here:1").with(map), this::probe, this::check);
+                Endpoint.parse("localhost:2"), Endpoint.parse("here:2"));
+        MemberLocator locator = new MemberLocator(
+                new EnteredAddresses(Endpoint.parseList("here:1"), map), Scheduler.SYSTEM, this::probe, this::check);
 
         assertThat(responding(
                         locator, List.of(member("a", "a", "localhost:1"), member("b", "b", "b:1", "localhost:2"))))
@@ -185,11 +185,11 @@ class MemberLocatorTest {
     }
 
     private MemberLocator locator(String entered) {
-        return new MemberLocator(access(entered), this::probe, this::check);
+        return new MemberLocator(access(entered), Scheduler.SYSTEM, this::probe, this::check);
     }
 
-    private static ConnectionSettings access(String entered) {
-        return ConnectionSettings.of(Endpoint.parseList(entered));
+    private static EnteredAddresses access(String entered) {
+        return new EnteredAddresses(Endpoint.parseList(entered), Map.of());
     }
 
     private Optional<Response> probe(Endpoint address) {

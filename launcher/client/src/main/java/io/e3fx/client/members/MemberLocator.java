@@ -1,12 +1,10 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
-import io.e3fx.app.session.connection.AddressMap;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.Hosts;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.transport.Scheduler;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,13 +15,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Determines the address of each member. Nothing else in the app turns an advertised URL into an address to connect to.
+ * Determines the address of each member. Nothing else turns an advertised URL into an address to connect to.
  * Separate clusters started with the same flags have equal IDs, so an ID can rule an address out, but never confirms
  * it.
  * <ol>
  * <li>A member that has responded at an address that the user entered is contacted only there, even while that address
  *     is down.
- * <li>Any other member is contacted at its {@link AddressMap} entry, or at an advertised URL.
+ * <li>Any other member is contacted at its mapped address, or at an advertised URL.
  * <li>A loopback or wildcard URL is used only if another member on the same machine responds at an entered address that
  *     matches its advertised host and port, which shows that ports are not remapped.
  * <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses are
@@ -60,7 +58,8 @@ public final class MemberLocator {
         }
     }
 
-    private final ConnectionSettings access;
+    private final EnteredAddresses access;
+    private final Scheduler scheduler;
     private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
 
@@ -77,10 +76,15 @@ public final class MemberLocator {
 
     private boolean hasFoundTwin;
 
-    public MemberLocator(ConnectionSettings access, FanOut.Poll<Endpoint, Optional<Response>> prober, TwinCheck twins) {
+    public MemberLocator(
+            EnteredAddresses access,
+            Scheduler scheduler,
+            FanOut.Poll<Endpoint, Optional<Response>> prober,
+            TwinCheck twins) {
         this.twins = twins;
-        this.admitted = new HashSet<>(access.addresses().reachable().values());
+        this.admitted = new HashSet<>(access.mapped().values());
         this.access = access;
+        this.scheduler = scheduler;
         this.prober = prober;
     }
 
@@ -127,7 +131,7 @@ public final class MemberLocator {
                     .filter(address -> !admitted.contains(address))
                     .toList();
             List<TwinCheck.Verdict> verdicts =
-                    FanOut.poll(access.scheduler(), unchecked, address -> twins.check(reference.get(), address));
+                    FanOut.poll(scheduler, unchecked, address -> twins.check(reference.get(), address));
             hasFoundTwin |= verdicts.contains(TwinCheck.Verdict.TWIN);
             for (int i = 0; i < unchecked.size(); i++) {
                 if (!hasFoundTwin && verdicts.get(i) == TwinCheck.Verdict.PLAUSIBLE) {
@@ -149,7 +153,7 @@ public final class MemberLocator {
                 .distinct()
                 .filter(address -> !responses.containsKey(address))
                 .toList();
-        FanOut.poll(access.scheduler(), pending, address -> Map.entry(address, prober.of(address)))
+        FanOut.poll(scheduler, pending, address -> Map.entry(address, prober.of(address)))
                 .forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
     }
 
@@ -212,14 +216,11 @@ public final class MemberLocator {
         if (!candidates.addresses().isEmpty()) {
             return MemberRoute.Kind.ADVERTISED;
         }
-        return advertised.stream().anyMatch(access::allowsEndpoint)
-                ? MemberRoute.Kind.AMBIGUOUS
-                : MemberRoute.Kind.UNSUPPORTED;
+        return advertised.stream().anyMatch(access::allows) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
     }
 
     private boolean leadsTo(Endpoint url, Endpoint entered) {
-        return isDirect(url, entered)
-                || entered.equals(access.addresses().reachable().get(url));
+        return isDirect(url, entered) || entered.equals(access.mapped().get(url));
     }
 
     private List<Endpoint> entered(Member member) {
@@ -238,10 +239,10 @@ public final class MemberLocator {
         }
         List<Endpoint> urls = advertised(member);
         List<Endpoint> mapped = urls.stream()
-                .flatMap(url -> Stream.ofNullable(access.addresses().reachable().get(url)))
+                .flatMap(url -> Stream.ofNullable(access.mapped().get(url)))
                 .toList();
         return (mapped.isEmpty() ? urls.stream().flatMap(url -> resolve(url, member).stream()) : mapped.stream())
-                .filter(access::allowsEndpoint)
+                .filter(access::allows)
                 .filter(address -> !belongsToAnother(address, member, members))
                 .distinct()
                 .limit(MAX_URLS_PER_MEMBER)

@@ -1,4 +1,4 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
 import java.net.URI;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import java.util.Comparator;
 import java.util.List;

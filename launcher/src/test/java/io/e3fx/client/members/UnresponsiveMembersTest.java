@@ -1,22 +1,23 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
-import static io.e3fx.app.session.members.ObservedMember.ObservedState.UNREACHABLE;
+import static io.e3fx.client.members.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.client.members.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.client.members.ObservedMember.ObservedState.LEADERLESS;
+import static io.e3fx.client.members.ObservedMember.ObservedState.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.maintenance.FakeMaintenance;
-import io.e3fx.app.session.members.MemberLocator.Location;
-import io.e3fx.app.session.members.MemberLocator.Round;
-import io.e3fx.app.session.members.MemberRoute.Kind;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.MemberLocator.Location;
+import io.e3fx.client.members.MemberLocator.Round;
+import io.e3fx.client.members.MemberRoute.Kind;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class UnresponsiveMembersTest {
@@ -60,8 +61,7 @@ class UnresponsiveMembersTest {
     @Test
     void identifiesUnreachableLeaderThroughFollower() throws Exception {
         ObservedMember leader = poll(FOLLOWER, "b");
-        ObservedCluster view =
-                new ObservedCluster(List.of(FakeMaintenance.member(1, FOLLOWER), leader), Optional.empty());
+        ObservedCluster view = new ObservedCluster(List.of(witness(FOLLOWER), leader), Optional.empty());
 
         assertThat(view.reportedLeader()).contains(leader);
         assertThat(view.leader()).isEmpty();
@@ -99,12 +99,28 @@ class UnresponsiveMembersTest {
 
     private ObservedMember poll(ObservedState observedState, String leaderId) throws InterruptedException {
         now = now.plusSeconds(1);
-        ObservedMember witness = FakeMaintenance.member(1, observedState);
+        ObservedMember witness = witness(observedState);
         Endpoint address = new Endpoint(witness.clientUrl().orElseThrow());
         Location silent = new Location(MemberLocatorTest.member("b", "b", "b:1"), lastAddress, Optional.empty(), route);
         Round round = new Round(
                 List.of(silent), Map.of(address, Optional.of(MemberLocatorTest.response("a", leaderId, address))));
         return members.describe(List.of(silent), new ObservedCluster(List.of(witness), Optional.empty()), round)
                 .getFirst();
+    }
+
+    private static ObservedMember witness(ObservedState state) {
+        return new ObservedMember(
+                "1",
+                "etcd1",
+                Optional.of(URI.create("http://127.0.0.1:1")),
+                state,
+                OptionalLong.of(2),
+                OptionalLong.of(10),
+                OptionalLong.of(10),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                new MemberRoute(Kind.ADVERTISED, List.of(), List.of(), MemberRoute.Report.NONE));
     }
 }

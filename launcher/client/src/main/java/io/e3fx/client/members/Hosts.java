@@ -1,4 +1,4 @@
-package io.e3fx.app.session.connection;
+package io.e3fx.client.members;
 
 import io.e3fx.client.transport.Endpoint;
 import java.net.InetAddress;
@@ -22,7 +22,7 @@ public final class Hosts {
         return literal(host).filter(InetAddress::isAnyLocalAddress).isPresent();
     }
 
-    static boolean isLoopback(String host) {
+    public static boolean isLoopback(String host) {
         return isLocalhost(host)
                 || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }

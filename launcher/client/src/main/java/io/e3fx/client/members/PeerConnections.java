@@ -1,4 +1,4 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Determines from a member's metrics which peers it is connected to. Metrics are large, so they are read only while a
  * member is unresponsive, and with backoff. Used by one thread.
  */
-final class PeerConnections {
+public final class PeerConnections {
 
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);

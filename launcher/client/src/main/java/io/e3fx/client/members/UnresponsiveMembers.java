@@ -1,10 +1,10 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
-import io.e3fx.app.session.members.MemberLocator.Location;
-import io.e3fx.app.session.members.MemberLocator.Round;
-import io.e3fx.app.session.members.MemberRoute.Report;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.members.MemberLocator.Location;
+import io.e3fx.client.members.MemberLocator.Round;
+import io.e3fx.client.members.MemberRoute.Report;
+import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -101,7 +101,7 @@ final class UnresponsiveMembers {
         OptionalLong none = OptionalLong.empty();
         return new ObservedMember(
                 member.id(),
-                MemberPollLoop.name(member),
+                MemberObserver.name(member),
                 location.address().map(Endpoint::uri),
                 observedState,
                 none,

@@ -1,6 +1,6 @@
-package io.e3fx.app.session.members;
+package io.e3fx.launcher.health;
 
-import io.e3fx.app.session.connection.Validity;
+import io.e3fx.client.tls.Validity;
 import java.util.Optional;
 import java.util.OptionalLong;
 

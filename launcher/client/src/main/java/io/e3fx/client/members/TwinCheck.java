@@ -1,4 +1,4 @@
-package io.e3fx.app.session.members;
+package io.e3fx.client.members;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;

@@ -1,0 +1,145 @@
+package io.e3fx.client.members;
+
+import static java.util.function.Predicate.not;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.MemberLocator.Location;
+import io.e3fx.client.members.MemberLocator.Round;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads the member list and the state of each member. Used by one thread. */
+public final class MemberObserver {
+
+    /** Limits the discovered endpoints, because each read may try all of them in turn. */
+    private static final int MAX_ENDPOINTS = 32;
+
+    private final ClusterClient client;
+    private final EnteredAddresses access;
+    private final MemberLocator locator;
+    private final UnresponsiveMembers silentMembers;
+    private List<Member> known = List.of();
+
+    public MemberObserver(
+            MemberPoller poller, EnteredAddresses access, TwinCheck twins, PeerConnections.Metrics metrics) {
+        this.client = poller.client();
+        this.access = access;
+        this.locator = new MemberLocator(access, poller.scheduler(), poller::poll, twins);
+        this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
+    }
+
+    /**
+     * Polls all members concurrently. Blocks.
+     *
+     * @param withIndexes adds the indexes that a status response may lack
+     * @param found receives the usable endpoints, entered ones first, with the state of the member at each
+     */
+    public ObservedCluster poll(
+            ExecutorService executor,
+            FanOut.Poll<Response, Response> withIndexes,
+            Consumer<? super Map<Endpoint, ObservedState>> found)
+            throws InterruptedException {
+        Optional<EtcdException> listFailure = Optional.empty();
+        try {
+            known = client.members().value();
+        } catch (EtcdException failure) {
+            listFailure = Optional.of(failure);
+            if (failure.needsLogin()) {
+                // The state of the members is unknown, so clear the list instead of showing them as down.
+                known = List.of();
+            }
+        }
+        Round round = locator.locate(known);
+        List<Location> silent = round.locations().stream()
+                .filter(location -> location.response().isEmpty())
+                .toList();
+        List<ObservedMember> members = new ArrayList<>(FanOut.poll(
+                executor,
+                round.locations().stream().filter(not(silent::contains)).toList(),
+                location ->
+                        responding(location, withIndexes.of(location.response().orElseThrow()))));
+        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round));
+        ObservedCluster view = new ObservedCluster(members, listFailure);
+        found.accept(observedStates(view, round));
+        return view;
+    }
+
+    /** Returns the state at each user-entered address, and at each discovered address of a current member. */
+    private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
+        Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
+        Stream.concat(
+                        access.endpoints().stream(),
+                        round.locations().stream().flatMap(location -> location.address().stream()))
+                .distinct()
+                .limit(MAX_ENDPOINTS)
+                .forEach(address -> observedStates.put(
+                        address,
+                        round.at(address)
+                                .map(response -> observedState(address, response, view))
+                                .orElse(ObservedState.DOWN)));
+        return observedStates;
+    }
+
+    /** Returns the state at an address. Several addresses may reach one member, and that member may be unlisted. */
+    private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
+        return view.at(address)
+                .or(() -> view.members().stream()
+                        .filter(member -> member.id().equals(response.memberId()))
+                        .findFirst())
+                .map(ObservedMember::observedState)
+                .orElseGet(() -> observedState(response));
+    }
+
+    private static ObservedMember responding(Location location, Response response) {
+        Member member = location.member();
+        Endpoint address = location.address().orElseThrow();
+        Reply<MemberStats> stats = response.stats();
+        return new ObservedMember(
+                member.id(),
+                name(member),
+                Optional.of(address.uri()),
+                observedState(response),
+                stats.raftTerm(),
+                stats.raftIndex(),
+                stats.etcdIndex(),
+                Optional.of(response.latency()),
+                Optional.empty(),
+                member.isLearner()
+                        || stats.value()
+                                .status()
+                                .filter(Maintenance.Status::isLearner)
+                                .isPresent(),
+                stats.value().status(),
+                new MemberRoute(location.route(), member.clientUrls(), member.peerUrls(), MemberRoute.Report.NONE));
+    }
+
+    static String name(Member member) {
+        return member.isUnstarted() ? member.id() : member.name();
+    }
+
+    private static ObservedState observedState(Response response) {
+        MemberStats stats = response.stats().value();
+        return switch (stats.role()) {
+            case LEADER -> response.isLeader() ? ObservedState.LEADER : ObservedState.LEADERLESS;
+            case FOLLOWER -> stats.leaderId().isPresent() ? ObservedState.FOLLOWER : ObservedState.LEADERLESS;
+            case CANDIDATE -> ObservedState.LEADERLESS;
+            case UNTOLD -> ObservedState.ROLE_UNKNOWN;
+        };
+    }
+}

@@ -11,7 +11,7 @@ import java.util.Optional;
 public enum ByteKind {
     TEXT,
     GZIP,
-    /** A Kubernetes object in its protobuf form. */
+    /** A Kubernetes object in protobuf or CBOR. */
     KUBERNETES,
     /** A Kubernetes object in JSON, such as a custom resource. */
     KUBERNETES_JSON,
@@ -34,7 +34,7 @@ public enum ByteKind {
             return ENCRYPTED;
         }
         if (KubernetesObject.of(value).isPresent()) {
-            return KUBERNETES_JSON;
+            return value.isText() ? KUBERNETES_JSON : KUBERNETES;
         }
         if (Protobuf.isMessage(value)) {
             return PROTOBUF;
@@ -47,7 +47,7 @@ public enum ByteKind {
         return this == TEXT || this == KUBERNETES_JSON;
     }
 
-    /** Whether the value is a Kubernetes object in either form. */
+    /** Whether the value is a Kubernetes object in any form. */
     public boolean isObject() {
         return this == KUBERNETES || this == KUBERNETES_JSON;
     }

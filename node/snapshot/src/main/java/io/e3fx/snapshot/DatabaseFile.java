@@ -9,7 +9,6 @@ import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -22,13 +21,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random access to a bbolt database file whose length has been validated. A gzipped file is decompressed into a
- * temporary file. Thread-safe. Avoids {@code FileChannel}, because interrupting one reader would close the channel for
+ * Random access to a bbolt database file whose length has been validated. An archive is unpacked into a
+ * temporary folder. Thread-safe. Avoids {@code FileChannel}, because interrupting one reader would close the channel for
  * all readers.
  */
 final class DatabaseFile implements Closeable {
@@ -37,23 +34,20 @@ final class DatabaseFile implements Closeable {
     /** etcd detects a trailing SHA-256 by taking the file length modulo this size. */
     private static final int SECTOR_BYTES = 512;
 
-    private static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;
-    private static final int BUFFER_BYTES = 256 << 10;
+    static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;
+    static final int BUFFER_BYTES = 256 << 10;
 
-    /** The maximum preallocated space after the last page of a member's database. */
-    private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
-
-    private static final String GZIP = "\u001f\u008b";
-    private static final int TAR_MAGIC_OFFSET = 257;
-    private static final Map<String, String> ARCHIVES =
-            Map.of("PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "(\u00b5/\u00fd", "zstd", GZIP, "gzip");
+    private static final Map<String, String> ARCHIVES = Map.of(
+            "PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "(\u00b5/\u00fd", "zstd", "\u001f\u008b", "gzip");
 
     private final RandomAccessFile file;
     private final BoltMeta meta;
     private final long length;
-    private final @Nullable Path temporary;
+    private final Path path;
+    private final @Nullable Unpacking unpacking;
 
-    private DatabaseFile(Path path, BoltMeta meta, @Nullable Path temporary) throws IOException {
+    private DatabaseFile(Path path, @Nullable Unpacking unpacking) throws IOException {
+        this.meta = meta(head(path));
         this.length = Files.size(path);
         if (length < meta.databaseBytes()) {
             throw SnapshotException.truncated("it has " + length + " of " + meta.databaseBytes() + " bytes");
@@ -63,71 +57,52 @@ final class DatabaseFile implements Closeable {
                     ? SnapshotException.truncated("its SHA-256 is incomplete")
                     : SnapshotException.corrupt("there are extra bytes at its end");
         }
-        this.meta = meta;
-        this.temporary = temporary;
+        this.path = path;
+        this.unpacking = unpacking;
         this.file = new RandomAccessFile(path.toFile(), "r");
     }
 
     /** Opens a file for reading; {@code progress} receives the fraction that has been decompressed. */
     static DatabaseFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
-            throw SnapshotException.foreign("it is not a regular file");
+            throw SnapshotException.foreign(
+                    Files.isDirectory(path)
+                            ? "the directory has no readable member/snap/db"
+                            : "it is not a regular file");
         }
         if (!Files.isReadable(path)) {
             throw new AccessDeniedException(path.toString());
         }
-        byte[] head;
-        try (InputStream in = new FileInputStream(path.toFile())) {
-            head = in.readNBytes(HEAD_BYTES);
+        String head = new String(head(path), ISO_8859_1);
+        if (!Unpacking.isPacked(head)) {
+            return new DatabaseFile(path, null);
         }
-        if (!new String(head, ISO_8859_1).startsWith(GZIP)) {
-            return new DatabaseFile(path, meta(head), null);
-        }
-        Path temporary = Files.createTempFile("e3fx-snapshot-", ".db");
+        var unpacking = new Unpacking(progress);
         try {
-            var database = new DatabaseFile(temporary, decompress(path, temporary, progress), temporary);
-            // On systems that can delete an open file, this leaves no copy behind even if the process is killed.
-            if (!temporary.toFile().delete()) {
-                temporary.toFile().deleteOnExit();
-            }
-            return database;
+            return new DatabaseFile(unpacking.unpack(path, head), unpacking);
         } catch (IOException | InterruptedException | RuntimeException e) {
-            Files.deleteIfExists(temporary);
+            unpacking.delete();
             throw e;
         }
     }
 
-    private static BoltMeta decompress(Path from, Path to, DoubleConsumer progress)
-            throws IOException, InterruptedException {
-        try (InputStream raw = new FileInputStream(from.toFile());
-                InputStream in = new GZIPInputStream(raw, BUFFER_BYTES);
-                OutputStream out = Files.newOutputStream(to)) {
-            byte[] bytes = in.readNBytes(HEAD_BYTES);
-            BoltMeta meta = meta(bytes);
-            if (meta.databaseBytes() > to.toFile().getUsableSpace()) {
-                throw new SnapshotException(
-                        Reason.TOO_LARGE,
-                        "decompressing the snapshot needs " + (meta.databaseBytes() >> 20) + " MiB in "
-                                + to.getParent());
-            }
-            for (long done = 0; bytes.length > 0; bytes = in.readNBytes(BUFFER_BYTES)) {
-                out.write(bytes);
-                done += bytes.length;
-                if (done > meta.databaseBytes() + MAX_PREALLOCATED_BYTES) {
-                    throw SnapshotException.corrupt("there are extra bytes at its end");
-                }
-                checkInterrupted();
-                progress.accept(Math.min(1, (double) done / meta.databaseBytes()));
-            }
-            return meta;
-        } catch (EOFException _) {
-            throw SnapshotException.truncated("its gzip data ends early");
-        } catch (ZipException e) {
-            throw SnapshotException.corrupt("its gzip data is invalid (" + e.getMessage() + ")");
+    private static byte[] head(Path path) throws IOException {
+        try (InputStream in = new FileInputStream(path.toFile())) {
+            return in.readNBytes(HEAD_BYTES);
         }
     }
 
-    private static BoltMeta meta(byte[] head) throws SnapshotException {
+    /** Checks the WAL for writes after the given Raft index. Call it only once: it deletes an unpacked WAL. */
+    LaterWrites checkWal(long appliedIndex) throws InterruptedException {
+        LaterWrites writes = hasHash() ? new LaterWrites.None() : WalReader.laterWrites(path, appliedIndex);
+        // On systems that can delete an open file, this leaves no copy behind even if the process is killed.
+        if (unpacking != null) {
+            unpacking.delete();
+        }
+        return writes;
+    }
+
+    static BoltMeta meta(byte[] head) throws SnapshotException {
         ByteBuffer bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
         Optional<BoltMeta> meta = BoltMeta.newest(bytes);
         if (meta.isPresent()) {
@@ -145,13 +120,13 @@ final class DatabaseFile implements Closeable {
         if (head.startsWith("e3fx-snap")) {
             return new SnapshotException(Reason.E3FX_SAVE, "not an etcd snapshot: it was written by \"e3fx save\"");
         }
-        return SnapshotException.foreign(ARCHIVES.entrySet().stream()
+        return ARCHIVES.entrySet().stream()
                 .filter(archive -> head.startsWith(archive.getKey()))
                 .map(Map.Entry::getValue)
                 .findAny()
-                .or(() -> Optional.of("tar").filter(_ -> head.startsWith("ustar", TAR_MAGIC_OFFSET)))
-                .map(kind -> "it is a " + kind + " archive; extract it first")
-                .orElse(head.isEmpty() ? "the file is empty" : "it has no bbolt database header"));
+                .map(kind -> SnapshotException.archive("it is a " + kind + " archive"))
+                .orElseGet(() -> SnapshotException.foreign(
+                        head.isEmpty() ? "the file is empty" : "it has no bbolt database header"));
     }
 
     BoltMeta meta() {
@@ -197,8 +172,8 @@ final class DatabaseFile implements Closeable {
     @Override
     public void close() throws IOException {
         file.close();
-        if (temporary != null) {
-            Files.deleteIfExists(temporary);
+        if (unpacking != null) {
+            unpacking.delete();
         }
     }
 }

@@ -9,6 +9,8 @@ public final class SnapshotException extends IOException {
         FOREIGN,
         /** The file was written by {@code e3fx save}. */
         E3FX_SAVE,
+        /** The file is an archive that the user has to extract. */
+        ARCHIVE,
         TRUNCATED,
         CORRUPT,
         /** The file was modified after it was opened. */
@@ -26,6 +28,10 @@ public final class SnapshotException extends IOException {
 
     static SnapshotException foreign(String detail) {
         return new SnapshotException(Reason.FOREIGN, "not an etcd snapshot: " + detail);
+    }
+
+    static SnapshotException archive(String detail) {
+        return new SnapshotException(Reason.ARCHIVE, "not an etcd snapshot: " + detail + "; extract it first");
     }
 
     static SnapshotException truncated(String detail) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -42,7 +43,7 @@ public final class SnapshotFile implements Closeable {
         void visit(Change change, Location location) throws IOException, InterruptedException;
     }
 
-    private SnapshotFile(Path path, DatabaseFile file) throws IOException, InterruptedException {
+    private SnapshotFile(DatabaseFile file) throws IOException, InterruptedException {
         this.file = file;
         this.reader = new BoltReader(file);
         Map<String, Page> buckets = reader.buckets();
@@ -59,8 +60,7 @@ public final class SnapshotFile implements Closeable {
         long[] lastRevision = {0};
         reader.forLastLeaf(keys, entry -> lastRevision[0] = Buckets.revision(entry.key()));
         this.info = Buckets.info(rows, lastRevision[0]);
-        this.laterWrites =
-                file.hasHash() ? new LaterWrites.None() : WalReader.laterWrites(locate(path), info.raftIndex());
+        this.laterWrites = file.checkWal(info.raftIndex());
     }
 
     static List<Pair> pairs(BoltReader reader, Page bucket) throws IOException, InterruptedException {
@@ -74,9 +74,9 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Opens a file and verifies its SHA-256, if it has one. The file may be gzipped.
+     * Opens a file and verifies its SHA-256, if it has one. The file may be gzipped, or in a zip or tar archive.
      *
-     * @param path the file, or etcd's data directory
+     * @param path the file, or any folder of etcd's data directory
      * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
      */
     public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
@@ -86,7 +86,7 @@ public final class SnapshotFile implements Closeable {
     static SnapshotFile openUnverified(Path path) throws IOException, InterruptedException {
         DatabaseFile file = DatabaseFile.open(locate(path), _ -> {});
         try {
-            return new SnapshotFile(path, file);
+            return new SnapshotFile(file);
         } catch (IOException | InterruptedException | RuntimeException e) {
             file.close();
             throw e;
@@ -109,8 +109,7 @@ public final class SnapshotFile implements Closeable {
         Thread.ofPlatform().name("snapshot-hash").daemon().start(hashMatches);
         try {
             T result = reading.read(
-                    new SnapshotFile(path, file),
-                    share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+                    new SnapshotFile(file), share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
             if (!hashMatches.get()) {
                 throw SnapshotException.corrupt("its SHA-256 does not match its content");
             }
@@ -125,10 +124,14 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Returns the database file if {@code path} is an etcd data directory, otherwise {@code path}. */
+    /** Returns the database file if {@code path} is any folder of an etcd data directory, otherwise {@code path}. */
     public static Path locate(Path path) {
-        Path database = path.resolve("member/snap/db");
-        return Files.isRegularFile(database) ? database : path;
+        boolean isWal = path.toAbsolutePath().normalize().endsWith("wal");
+        return Stream.of("member/snap/db", "snap/db", isWal ? "../snap/db" : "db")
+                .map(path::resolve)
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElse(path);
     }
 
     public SnapshotInfo info() {

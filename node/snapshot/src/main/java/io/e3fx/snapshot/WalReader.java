@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * length and a padded {@code walpb.Record}, followed by zeros. Checksums are not verified.
  */
 final class WalReader {
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-[0-7][0-9a-f]{15}\\.wal");
+    static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-[0-7][0-9a-f]{15}\\.wal");
     private static final int MAX_RECORD_BYTES = 64 << 20;
     private static final long ENTRY_RECORD = 2;
     private static final long SNAPSHOT_RECORD = 5;

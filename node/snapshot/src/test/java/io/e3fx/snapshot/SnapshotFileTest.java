@@ -176,7 +176,7 @@ class SnapshotFileTest {
         assertRejected(Arrays.copyOf(Files.readAllBytes(Samples.FEATURES), 9000), Reason.TRUNCATED, "gzip");
         assertRejected(new byte[0], Reason.FOREIGN, "empty");
         assertRejected("{\"kvs\":[]}".getBytes(UTF_8), Reason.FOREIGN, "no bbolt database header");
-        assertRejected("PK\3\4".getBytes(UTF_8), Reason.FOREIGN, "zip archive");
+        assertRejected("PK\3\4".getBytes(UTF_8), Reason.ARCHIVE, "zip archive");
         assertRejected("e3fx-snap".getBytes(UTF_8), Reason.E3FX_SAVE, "e3fx save");
         assertRejected(
                 new SnapshotStream(new TreeMap<>(Map.of("logs", List.of()))).readAllBytes(),

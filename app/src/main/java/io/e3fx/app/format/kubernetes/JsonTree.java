@@ -1,6 +1,8 @@
 package io.e3fx.app.format.kubernetes;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +12,12 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.cbor.CBORFactory;
+import tools.jackson.dataformat.cbor.CBORParser;
 
-/** Reads JSON into the tree that {@link YamlWriter} writes. Numbers keep their spelling. */
+/** Reads JSON or CBOR into the tree that {@link YamlWriter} writes. JSON's numbers keep their spelling. */
 final class JsonTree {
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -22,11 +27,22 @@ final class JsonTree {
                     .build())
             .build();
 
+    private static final CBORFactory CBOR = CBORFactory.builder()
+            .streamReadConstraints(JSON.streamReadConstraints())
+            .build();
+
+    /** Kubernetes writes both text and binary data as CBOR byte strings, and marks binary data with this tag. */
+    private static final int BASE64_TAG = 22;
+
     private JsonTree() {}
 
     /** Parses the bytes; empty unless they are exactly one JSON value within the limits. */
     static Optional<Object> read(byte[] json) {
-        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
+        return read(JSON, json);
+    }
+
+    private static Optional<Object> read(TokenStreamFactory format, byte[] bytes) {
+        try (JsonParser in = format.createParser(ObjectReadContext.empty(), bytes)) {
             if (in.nextToken() == null) {
                 return Optional.empty();
             }
@@ -35,6 +51,10 @@ final class JsonTree {
         } catch (JacksonException _) {
             return Optional.empty();
         }
+    }
+
+    static Optional<Object> readCbor(byte[] cbor) {
+        return read(CBOR, cbor);
     }
 
     private static Object value(JsonParser in) {
@@ -56,6 +76,17 @@ final class JsonTree {
                 yield array;
             }
             case VALUE_STRING -> in.getString();
+            case VALUE_EMBEDDED_OBJECT -> {
+                if (!(in.getEmbeddedObject() instanceof byte[] bytes)) {
+                    yield YamlWriter.NULL;
+                }
+                yield in instanceof CBORParser cbor && cbor.getCurrentTag() == BASE64_TAG
+                        ? Base64.getEncoder().encodeToString(bytes)
+                        : Protobuf.textOrBinary(ByteString.copyFrom(bytes));
+            }
+            // CBOR stores a double as a float if no precision is lost, but a float would be printed with fewer digits.
+            case VALUE_NUMBER_FLOAT ->
+                in instanceof CBORParser ? in.getDoubleValue() : new YamlWriter.Literal(in.getString());
             default -> new YamlWriter.Literal(in.getString());
         };
     }

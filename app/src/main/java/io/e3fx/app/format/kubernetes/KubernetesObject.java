@@ -4,13 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import io.e3fx.client.Bytes;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON for custom resources. Immutable. */
+/** A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON or CBOR for custom resources. Immutable. */
 public final class KubernetesObject {
 
     private static final Bytes MAGIC = Bytes.of("k8s\0");
@@ -46,7 +47,7 @@ public final class KubernetesObject {
 
     /** Recognizes an object. For the protobuf form, only the header is read. */
     public static Optional<KubernetesObject> of(Bytes value) {
-        return isProtobuf(value) ? ofProtobuf(value) : ofJson(value);
+        return isProtobuf(value) ? ofProtobuf(value) : ofDocument(value);
     }
 
     private static Optional<KubernetesObject> ofProtobuf(Bytes value) {
@@ -67,14 +68,15 @@ public final class KubernetesObject {
     }
 
     /**
-     * Recognizes only compact JSON with a UID, which is what the API server writes. A manifest stored by another
+     * Recognizes only CBOR or compact JSON with a UID, which is what the API server writes. A manifest stored by another
      * application is treated as plain text.
      */
-    private static Optional<KubernetesObject> ofJson(Bytes value) {
-        if (value.startsWith(JSON_START)
+    private static Optional<KubernetesObject> ofDocument(Bytes value) {
+        boolean isJson = value.startsWith(JSON_START)
                 && value.isText()
-                && Stream.of("\"apiVersion\":\"", "\"uid\":\"").allMatch(value.text()::contains)
-                && JsonTree.read(value.toArray()).orElse("") instanceof Map<?, ?> object
+                && Stream.of("\"apiVersion\":\"", "\"uid\":\"").allMatch(value.text()::contains);
+        if ((isJson || value.startsWith(CBOR_START))
+                && document(value).orElse("") instanceof Map<?, ?> object
                 && object.get("apiVersion") instanceof String apiVersion
                 && object.get("kind") instanceof String kind
                 && child(object, "metadata").containsKey("uid")) {
@@ -125,6 +127,8 @@ public final class KubernetesObject {
             object.put("metadata", metadata);
             if (isMasked) {
                 mask(object, metadata, other.treeOrEmpty(), marker);
+            } else if (isSecret()) {
+                reveal(object);
             }
             return Optional.of(YamlWriter.write(object));
         } catch (UndecodableException _) {
@@ -132,6 +136,30 @@ public final class KubernetesObject {
             return isMasked
                     ? Optional.of(YamlWriter.write(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
                     : Optional.empty();
+        }
+    }
+
+    /** Moves text to {@code stringData}, decoded, so that the result still describes the same Secret. */
+    private static void reveal(Map<Object, Object> secret) {
+        Map<Object, Object> data = new LinkedHashMap<>(child(secret, "data"));
+        Map<Object, Object> texts = new LinkedHashMap<>();
+        data.forEach((key, datum) -> decodedText(datum).ifPresent(text -> texts.put(key, text)));
+        if (!texts.isEmpty() && secret.putIfAbsent("stringData", texts) == null) {
+            data.keySet().removeAll(texts.keySet());
+            secret.put("data", data);
+            secret.remove("data", Map.of());
+        }
+    }
+
+    private static Optional<String> decodedText(Object datum) {
+        try {
+            return datum instanceof String base64
+                    ? Optional.of(ByteString.copyFrom(Base64.getDecoder().decode(base64)))
+                            .filter(Protobuf::isText)
+                            .map(ByteString::toStringUtf8)
+                    : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
         }
     }
 
@@ -175,7 +203,11 @@ public final class KubernetesObject {
         if (isProtobuf(value)) {
             return ObjectDecoder.decode(ByteString.copyFrom(value.toArray()).substring(MAGIC.size()));
         }
-        return (Map<?, ?>) JsonTree.read(value.toArray()).orElseThrow();
+        return (Map<?, ?>) document(value).orElseThrow();
+    }
+
+    private static Optional<Object> document(Bytes value) {
+        return value.startsWith(CBOR_START) ? JsonTree.readCbor(value.toArray()) : JsonTree.read(value.toArray());
     }
 
     private Map<?, ?> treeOrEmpty() {

@@ -58,6 +58,9 @@ final class ObjectDecoder {
         Map<FieldDescriptorProto, List<Object>> repeated = new LinkedHashMap<>();
         List<Wire.Field> unknown = new ArrayList<>();
         for (Wire.Field field : fields) {
+            if (field.isDelimited() && field.bytes().isEmpty() && type.hasRemoved(field.number())) {
+                continue;
+            }
             FieldDescriptorProto known = type.fields().get(field.number());
             Optional<Object> value = known == null ? Optional.empty() : value(known, field, depth);
             if (known == null || value.isEmpty()) {

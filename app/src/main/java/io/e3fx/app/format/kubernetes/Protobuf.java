@@ -82,7 +82,7 @@ public final class Protobuf {
                 .filter(fields -> fields.stream().allMatch(field -> field.number() <= MAX_PLAUSIBLE_NUMBER));
     }
 
-    private static boolean isText(ByteString bytes) {
+    static boolean isText(ByteString bytes) {
         for (int i = 0; i < bytes.size(); i++) {
             byte next = bytes.byteAt(i);
             if (next >= 0 && next < ' ' && next != '\n' && next != '\r' && next != '\t') {

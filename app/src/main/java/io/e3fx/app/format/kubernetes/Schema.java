@@ -7,14 +7,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The build extracts the descriptors from
- * {@code io.kubernetes:client-java-proto}. The differences are only in the Go source, so they are listed here.
+ * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The differences are only in the Go
+ * source, so they are listed here.
+ *
+ * <p>The build extracts {@code descriptors.pb} from {@code io.kubernetes:client-java-proto}, which has removed kinds, but lags behind
+ * Kubernetes and lacks most beta versions. {@code api.pb} adds those; {@code src/build/kubernetes-api} updates it.
  */
 final class Schema {
 
@@ -66,6 +70,11 @@ final class Schema {
             };
         }
 
+        /** Whether the number is a gap between the known fields. Kubernetes never reuses the number of a removed field. */
+        boolean hasRemoved(int number) {
+            return !fields.containsKey(number) && fields.keySet().stream().anyMatch(known -> known > number);
+        }
+
         private boolean isListed(Set<String> names, FieldDescriptorProto field) {
             return names.contains(field.getName()) || names.contains(name + "." + field.getName());
         }
@@ -73,10 +82,14 @@ final class Schema {
 
     private Schema() {}
 
-    /** The type of an object. For a kind without a descriptor, only the metadata is known. */
+    /**
+     * The type of an object. A beta version without a descriptor has the fields of its stable version. For any other kind without a
+     * descriptor, only the metadata is known.
+     */
     static Type of(String apiVersion, String kind) {
         return packageOf(apiVersion)
-                .map(name -> TYPES.get(name + "." + kind))
+                .map(name -> TYPES.getOrDefault(
+                        name + "." + kind, TYPES.get(name.replaceFirst("beta\\d+$", "") + "." + kind)))
                 .filter(type -> type.fields().containsKey(1)
                         && type.fields().get(1).getName().equals("metadata"))
                 .orElseGet(() -> named(".k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata"));
@@ -95,6 +108,8 @@ final class Schema {
         return switch (field.getName()) {
             case "Webhooks" -> "webhooks";
             case "Expression" -> "expression";
+            case "aPIGroup" -> "apiGroup";
+            case "uID" -> "uid";
             case "Name" -> "name";
             default -> field.getName();
         };
@@ -120,22 +135,23 @@ final class Schema {
     }
 
     private static Map<String, Type> load() {
-        try (InputStream in = Objects.requireNonNull(
-                Schema.class.getResourceAsStream("descriptors.pb"), "the build did not generate descriptors.pb")) {
-            Map<String, Type> types = new HashMap<>();
-            FileDescriptorSet.parseFrom(in)
-                    .getFileList()
-                    .forEach(file ->
-                            file.getMessageTypeList().forEach(message -> add("." + file.getPackage(), message, types)));
-            return Map.copyOf(types);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Map<String, Type> types = new HashMap<>();
+        for (String name : List.of("descriptors.pb", "api.pb")) {
+            try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream(name), name)) {
+                for (var file : FileDescriptorSet.parseFrom(in).getFileList()) {
+                    file.getMessageTypeList().forEach(message -> add("." + file.getPackage(), message, types));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
+        return Map.copyOf(types);
     }
 
     private static void add(String scope, DescriptorProto message, Map<String, Type> types) {
         String fullName = scope + "." + message.getName();
-        Map<Integer, FieldDescriptorProto> fields = new HashMap<>();
+        Map<Integer, FieldDescriptorProto> fields =
+                new HashMap<>(types.containsKey(fullName) ? types.get(fullName).fields() : Map.of());
         message.getFieldList().forEach(field -> fields.put(field.getNumber(), field));
         types.put(fullName, new Type(message.getName(), message.getOptions().getMapEntry(), Map.copyOf(fields)));
         message.getNestedTypeList().forEach(nested -> add(fullName, nested, types));

@@ -10,9 +10,12 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.DiffTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KubernetesObjectTest {
 
@@ -32,6 +35,64 @@ class KubernetesObjectTest {
                         """);
         assertThat(ByteKind.readable(object("new.k8s.io/v9", "New", message(1, message(1, "a"), 2, message(1, 5)))))
                 .isEqualTo("2:\n  1: 5\napiVersion: new.k8s.io/v9\nkind: New\nmetadata:\n  name: a\n");
+    }
+
+    @Test
+    void revealedBinaryDataStaysBase64() {
+        Bytes secret = object(
+                "v1",
+                "Secret",
+                message(2, message(1, "key", 2, ByteString.fromHex("ff00")), 2, message(1, "pem", 2, "a\nb\n")));
+        assertThat(KubernetesObject.of(secret)
+                        .orElseThrow()
+                        .yaml(0, new Disclosure(false, true))
+                        .orElseThrow())
+                .contains("\ndata:\n  key: /wA=\nkind", "stringData:\n  pem: |\n    a\n    b\n");
+    }
+
+    @Test
+    void decodesCborLikeJson() {
+        // The last entry is a list: 3, 1.5, true, null and binary data.
+        Bytes cbor = Bytes.of(HexFormat.of()
+                .parseHex("d9d9f7a4446b696e6441574a61706956657273696f6e427631486d65746164617461a1437569644175"
+                        + "41788503f93e00f5f6d642ff00"));
+        Bytes json = Bytes.of("""
+                {"kind":"W","apiVersion":"v1","metadata":{"uid":"u"},"x":[3,1.5,true,null,"/wA="]}""");
+        assertThat(ByteKind.of(cbor)).isEqualTo(ByteKind.KUBERNETES);
+        assertThat(ByteKind.readable(cbor)).isEqualTo(ByteKind.readable(json));
+        for (int i = 1; i < cbor.size(); i++) {
+            assertThat(KubernetesObject.of(cbor.slice(0, i))).isEmpty();
+            byte[] mutated = cbor.toArray();
+            for (int b = 0; b < 256; b++) {
+                mutated[i] = (byte) b;
+                assertThat(ByteKind.readable(Bytes.of(mutated))).isNotEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "coordination.k8s.io/v1beta1, LeaseCandidate, leaseName",
+        "networking.k8s.io/v1beta1, ServiceCIDR, cidrs",
+        "networking.k8s.io/v1beta9, ServiceCIDR, cidrs",
+        "networking.k8s.io/v1alpha9, ServiceCIDR, 1"
+    })
+    void namesFieldsOfBetaVersions(String apiVersion, String kind, String field) {
+        assertThat(ByteKind.readable(object(apiVersion, kind, message(2, message(1, "a")))))
+                .contains("\n  " + field + ":");
+    }
+
+    @Test
+    void spellsApiGroupLikeJson() {
+        assertThat(ByteKind.readable(object(
+                        "networking.k8s.io/v1", "IngressClass", message(2, message(2, message(1, "a"))))))
+                .contains("apiGroup: a");
+    }
+
+    @Test
+    void omitsRemovedFieldOnlyIfEmpty() {
+        assertThat(ByteKind.readable(object("v1", "ConfigMap", message(1, message(15, "", 16, "a", 900, "")))))
+                .endsWith("metadata:\n  16: a\n  900: \"\"\n");
     }
 
     @Test
@@ -76,7 +137,7 @@ class KubernetesObjectTest {
                         .orElseThrow()
                         .yaml(0, new Disclosure(false, true))
                         .orElseThrow())
-                .contains("password: aHVudGVyMg==", "configuration: hunter2");
+                .contains("stringData:\n  password: hunter2", "configuration: hunter2");
     }
 
     @Test

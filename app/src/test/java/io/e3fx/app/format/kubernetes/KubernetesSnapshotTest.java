@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,17 @@ class KubernetesSnapshotTest {
     void decodedObjectMatchesApiServerResponse(String name) throws IOException {
         Object key = ((Map<?, ?>) expected("index").get("keys")).get(name + ".json");
 
-        assertThat(withoutNulls(load(STORED.get((String) key).yaml()))).isEqualTo(withoutNulls(expected(name)));
+        Map<Object, Object> object =
+                new HashMap<>((Map<?, ?>) load(STORED.get((String) key).yaml()));
+        // The API server merges a Secret's stringData into its data.
+        if (object.remove("stringData") instanceof Map<?, ?> texts) {
+            Map<Object, Object> data = new HashMap<>((Map<?, ?>) object.getOrDefault("data", Map.of()));
+            texts.forEach((field, text) -> data.put(
+                    field,
+                    Base64.getEncoder().encodeToString(Bytes.of((String) text).toArray())));
+            object.put("data", data);
+        }
+        assertThat(withoutNulls(object)).isEqualTo(withoutNulls(expected(name)));
     }
 
     private static Object withoutNulls(Object node) {

@@ -168,7 +168,7 @@ class ValuePaneTest {
         robot.interact(() -> pane.show(TreePath.of("/a"), Samples.secret("hunter2"), 7));
         robot.clickOn(".reveal-secret");
         robot.interact(pane.finder()::find);
-        robot.write("hunter");
+        robot.write("password: hunter");
         assertThat(text(robot, ".find-count")).isEqualTo("1 of 1");
         robot.interact(() -> pane.show(TreePath.of("/b"), Samples.secret("hunter3"), 8));
         assertThat(robot.lookup(".reveal-secret").<CheckBox>query().isSelected())

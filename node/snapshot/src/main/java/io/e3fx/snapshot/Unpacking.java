@@ -1,0 +1,222 @@
+package io.e3fx.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.e3fx.snapshot.SnapshotException.Reason;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Unpacks the one database in a gzip, zip or tar file, and its WAL, into a private temporary folder. The database is
+ * recognized by its content. No path or link from the archive is created, so nothing is written outside that folder.
+ */
+final class Unpacking {
+    /** Includes the files that are skipped. */
+    static final long MAX_BYTES = 64L << 30;
+
+    /** The maximum preallocated space after the last page of a member's database. */
+    private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
+
+    private static final String GZIP = "\u001f\u008b";
+    private static final String ZIP = "PK\3\4";
+    private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalReader.NAME + ")");
+
+    /** Databases that a member was receiving or defragmenting. */
+    private static final Pattern LEFTOVER =
+            Pattern.compile("(.*/)?snap/(\\p{XDigit}{16}\\.snap\\.db|(db\\.)?tmp[.\\d]*)");
+
+    private final Path folder;
+    private final DoubleConsumer progress;
+    private @Nullable String databaseName;
+    private boolean isDeleted;
+
+    /** The name of the database that the unpacked WAL belongs to; empty if there are several WALs. */
+    private @Nullable String walOwner;
+
+    private long totalBytes;
+
+    Unpacking(DoubleConsumer progress) throws IOException {
+        this.folder = Files.createTempDirectory("e3fx-snapshot-");
+        this.progress = progress;
+    }
+
+    static boolean isPacked(String head) {
+        return head.startsWith(GZIP) || head.startsWith(ZIP) || TarReader.isTar(head);
+    }
+
+    /** Unpacks a file that starts with {@code head}, and returns the path of the database. */
+    Path unpack(Path file, String head) throws IOException, InterruptedException {
+        String kind = head.startsWith(GZIP) ? "gzip" : head.startsWith(ZIP) ? "zip" : "tar";
+        try {
+            if (head.startsWith(ZIP)) {
+                readZip(file);
+            } else {
+                readStream(file, head.startsWith(GZIP));
+            }
+        } catch (EOFException _) {
+            throw SnapshotException.truncated("its " + kind + " data ends early");
+        } catch (ZipException e) {
+            throw SnapshotException.corrupt("its " + kind + " data is invalid (" + e.getMessage() + ")");
+        }
+        if (databaseName == null) {
+            throw SnapshotException.archive("it is an archive without an uncompressed etcd database");
+        }
+        if (!databaseName.equals(walOwner)) {
+            delete(folder.resolve("wal").toFile());
+        }
+        return folder.resolve("snap/db");
+    }
+
+    private void readZip(Path file) throws IOException, InterruptedException {
+        try (ZipFile zip = openZip(file)) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                try (var in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                    readEntry(entry.getName().replace('\\', '/'), entry.getSize(), new BufferedInputStream(in));
+                    if (in.getChecksum().getValue() != entry.getCrc()) {
+                        throw new ZipException("wrong CRC");
+                    }
+                }
+            }
+        }
+    }
+
+    private static ZipFile openZip(Path file) throws IOException {
+        try {
+            return new ZipFile(file.toFile(), ISO_8859_1);
+        } catch (ZipException e) {
+            throw SnapshotException.archive(
+                    "it is an incomplete, encrypted or unsupported zip archive (" + e.getMessage() + ")");
+        }
+    }
+
+    private void readStream(Path file, boolean isGzip) throws IOException, InterruptedException {
+        try (InputStream raw = new FileInputStream(file.toFile());
+                var in = new BufferedInputStream(isGzip ? new GZIPInputStream(raw, DatabaseFile.BUFFER_BYTES) : raw)) {
+            byte[] head = peek(in, DatabaseFile.HEAD_BYTES);
+            if (TarReader.isTar(new String(head, ISO_8859_1))) {
+                var tar = new TarReader(in);
+                for (Optional<TarReader.Entry> entry = tar.next(); entry.isPresent(); entry = tar.next()) {
+                    readEntry(entry.get().name(), entry.get().bytes(), in);
+                }
+                // gzip verifies its checksum at the end of the stream.
+                var _ = copy(in, MAX_BYTES - totalBytes, OutputStream.nullOutputStream(), _ -> {});
+            } else {
+                long bytes = DatabaseFile.meta(head).databaseBytes();
+                reserve(bytes);
+                databaseName = "db";
+                var _ = copy(
+                        in,
+                        Math.min(MAX_BYTES, bytes + MAX_PREALLOCATED_BYTES),
+                        create("snap", "db", bytes),
+                        done -> progress.accept(Math.min(1, done / bytes)));
+            }
+            if (in.read() >= 0) {
+                throw SnapshotException.corrupt("there are extra bytes at its end");
+            }
+        }
+    }
+
+    private void readEntry(String name, long bytes, BufferedInputStream in) throws IOException, InterruptedException {
+        reserve(bytes);
+        ByteBuffer head =
+                ByteBuffer.wrap(peek(in, (int) Math.min(bytes, BoltMeta.BYTES))).order(ByteOrder.LITTLE_ENDIAN);
+        Matcher wal = WAL.matcher(name);
+        long copied;
+        if (BoltMeta.hasMagic(head) && !LEFTOVER.matcher(name).matches()) {
+            if (databaseName != null) {
+                throw SnapshotException.archive("it is an archive of several databases");
+            }
+            databaseName = name;
+            copied = copy(in, bytes, create("snap", "db", bytes), done -> progress.accept(done / bytes));
+        } else if (wal.matches()) {
+            String owner = wal.group(1) + "snap/db";
+            walOwner = walOwner == null || walOwner.equals(owner) ? owner : "";
+            copied = copy(in, bytes, create("wal", wal.group(2), bytes), _ -> {});
+        } else {
+            copied = copy(in, bytes, OutputStream.nullOutputStream(), _ -> {});
+        }
+        if (copied < bytes) {
+            throw new EOFException();
+        }
+    }
+
+    private void reserve(long bytes) throws SnapshotException {
+        if (bytes > MAX_BYTES - totalBytes) {
+            throw SnapshotException.archive("it unpacks to more than " + (MAX_BYTES >> 30) + " GiB");
+        }
+        totalBytes += bytes;
+    }
+
+    private OutputStream create(String directory, String name, long bytes) throws IOException {
+        if (bytes > folder.toFile().getUsableSpace()) {
+            throw new SnapshotException(
+                    Reason.TOO_LARGE,
+                    "decompressing the snapshot needs " + (bytes >> 20) + " MiB in " + folder.getParent());
+        }
+        return Files.newOutputStream(
+                Files.createDirectories(folder.resolve(directory)).resolve(name));
+    }
+
+    /** Closes {@code out}, and returns the number of bytes copied, which {@code onCopied} receives as it grows. */
+    private static long copy(InputStream in, long maxBytes, OutputStream out, DoubleConsumer onCopied)
+            throws IOException, InterruptedException {
+        try (out) {
+            for (long done = 0; ; ) {
+                DatabaseFile.checkInterrupted();
+                byte[] bytes = in.readNBytes((int) Math.min(DatabaseFile.BUFFER_BYTES, maxBytes - done));
+                if (bytes.length == 0) {
+                    return done;
+                }
+                out.write(bytes);
+                done += bytes.length;
+                onCopied.accept((double) done);
+            }
+        }
+    }
+
+    private static byte[] peek(BufferedInputStream in, int count) throws IOException {
+        in.mark(count);
+        byte[] head = in.readNBytes(count);
+        in.reset();
+        return head;
+    }
+
+    /** Deletes the folder. On Windows, an open database remains until the next call or the end of the process. */
+    synchronized void delete() {
+        // Once the folder is gone, another user may create a link with its name.
+        isDeleted = isDeleted || delete(folder.toFile());
+    }
+
+    private static boolean delete(File file) {
+        File[] children = file.listFiles();
+        for (File child : children == null ? new File[0] : children) {
+            delete(child);
+        }
+        boolean isGone = file.delete() || !file.exists();
+        if (!isGone) {
+            file.deleteOnExit();
+        }
+        return isGone;
+    }
+}

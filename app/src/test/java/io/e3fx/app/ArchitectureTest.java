@@ -34,6 +34,7 @@ class ArchitectureTest {
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
             .: keys.editor keys.events keys.search keys.tree local page session.. shell shell.settings \
                 shell.workspace ui ui.value
+            cluster.activity: keys.tree page session.. ui
             cluster.auth: page session.. ui
             cluster.health: cluster.maintenance cluster.members format keys.tree page session.. ui
             cluster.leases: keys.tree page session.. ui
@@ -63,7 +64,8 @@ class ArchitectureTest {
             local.logs: cluster.members local page session.. ui ui.text ui.value
             page: copyas format keys.editor keys.tree session.. ui ui.value
             session: format.kubernetes session.connection session.history session.maintenance session.members \
-                session.requests ssh
+                session.activity session.requests ssh
+            session.activity:
             session.check: session.connection session.members ssh
             session.connection: session.v2 ssh
             session.history:
@@ -77,7 +79,7 @@ class ArchitectureTest {
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
-                local.experiments local.logs page session.. shell.settings ssh ui ui.value
+                cluster.activity local.experiments local.logs page session.. shell.settings ssh ui ui.value
             ssh:
             ui: session.connection
             ui.diff: format format.kubernetes ui ui.text
@@ -108,6 +110,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
+                    "..app.cluster.activity",
                     "..app.cluster.auth",
                     "..app.cluster.leases",
                     "..app.cluster.usage",

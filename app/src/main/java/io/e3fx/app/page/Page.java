@@ -2,7 +2,9 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
@@ -35,6 +37,15 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
 
     public Form form(Icon icon, String name, Object... facts) {
         return new Form(host.window(), icon, context.texts(), name, facts);
+    }
+
+    /** The placeholder of a v3 feature in the v2 keyspace, from its texts {@code title}, {@code v2} and {@code showV3}. */
+    public EmptyState v3Only(String feature, Icon icon, CommandTable commands) {
+        Controls ui = controls(feature);
+        var other = Nodes.button(Icon.KEY, ui.text("showV3"), () -> commands.run(AppCommand.OTHER_API));
+        EmptyState empty = new EmptyState();
+        empty.display(icon, ui.text("title"), ui.text("v2"), commands.bind(AppCommand.OTHER_API, other));
+        return empty;
     }
 
     /** Says what failed, why, and what to do. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.session.connection.Trait;
@@ -90,6 +91,10 @@ public interface KeyspaceSession extends AutoCloseable {
 
     /** Measures what fills the database of a cluster. */
     default Optional<ClusterScan> usageScan() {
+        return Optional.empty();
+    }
+
+    default Optional<ClusterActivity> activity() {
         return Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
@@ -52,6 +53,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +80,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final EtcdWriteProbe writeProbe;
     private final MemberProbes probes;
     private final SshTunnel.Hold tunnel;
+    private volatile Map<Endpoint, ObservedState> memberStates = Map.of();
 
     /**
      * Creates a session, which does not connect until {@link #start()}. Listeners are called on the session's threads.
@@ -272,6 +275,15 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public Optional<ClusterActivity> activity() {
+        Predicate<Endpoint> hasLeader = member ->
+                memberStates.getOrDefault(member, ObservedState.FOLLOWER).isConnected();
+        return client instanceof V3Client v3
+                ? Optional.of(new ClusterActivity(v3.calls(), cluster, hasLeader))
+                : Optional.empty();
+    }
+
+    @Override
     public Optional<MemberReads> memberReads() {
         return Optional.of(MemberReads.of(pollClient));
     }
@@ -326,6 +338,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         pollClient.useEndpoints(used);
         writeProbe.use(List.copyOf(observedStates.keySet()));
         watch.follow(observedStates);
+        memberStates = observedStates;
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.e3fx.app.ui;
 
 import atlantafx.base.theme.Styles;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -11,6 +15,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
@@ -28,6 +33,7 @@ public final class Table<T> extends TableView<T> {
     private final EmptyState empty = new EmptyState();
     private final ObjectProperty<Optional<T>> selected = new SimpleObjectProperty<>(Optional.empty());
     private final IntegerProperty redraws = new SimpleIntegerProperty();
+    private final Map<TableColumn<T, ?>, Comparator<T>> orders = new HashMap<>();
     private Function<T, ?> identity = row -> row;
     private boolean isReplacing;
 
@@ -78,6 +84,27 @@ public final class Table<T> extends TableView<T> {
         return this;
     }
 
+    /** Makes the last added column sortable, with this ascending order. */
+    public Table<T> sortedBy(Comparator<T> order) {
+        getColumns().getLast().setSortable(true);
+        orders.put(getColumns().getLast(), order);
+        setSortPolicy(_ -> {
+            FXCollections.sort(getItems(), order());
+            return true;
+        });
+        return this;
+    }
+
+    private Comparator<T> order() {
+        Comparator<T> order = (_, _) -> 0;
+        for (TableColumn<T, ?> column : getSortOrder()) {
+            Comparator<T> next = Objects.requireNonNull(orders.get(column));
+            order = order.thenComparing(
+                    column.getSortType() == TableColumn.SortType.ASCENDING ? next : next.reversed());
+        }
+        return order;
+    }
+
     /** Sets what identifies a row across updates. By default, it is the whole row. */
     public Table<T> identifiedBy(Function<T, ?> id) {
         identity = id;
@@ -110,7 +137,8 @@ public final class Table<T> extends TableView<T> {
     }
 
     /** Replaces the rows. If the selected row is gone, nothing is selected. */
-    public void setRows(List<T> rows) {
+    public void setRows(List<T> unsorted) {
+        List<T> rows = unsorted.stream().sorted(order()).toList();
         if (rows.equals(getItems())) {
             return;
         }

@@ -38,6 +38,7 @@ class AwkwardClustersTest {
             read("export", ReadFeatures::export),
             read("count", ReadFeatures::count),
             read("storage scan", ReadFeatures::storageScan),
+            read("activity", ReadFeatures::activity),
             read("history", ReadFeatures::history),
             read("deleted keys", ReadFeatures::deletedKeys),
             read("compare members", ReadFeatures::compareMembers),

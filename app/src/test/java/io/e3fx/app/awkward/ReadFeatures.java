@@ -7,6 +7,8 @@ import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.cluster.health.MemberComparisonDriver;
 import io.e3fx.app.keys.importexport.ExportViewModel;
 import io.e3fx.app.keys.search.SearchDriver;
+import io.e3fx.app.session.activity.ActivityMeter;
+import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.history.Deletion;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.Background;
@@ -26,6 +28,7 @@ import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -33,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -166,6 +171,32 @@ final class ReadFeatures {
             assertThat(usage.root().keys()).isEqualTo(cell.readable("/").size());
             assertThat(usage.isRestricted()).isEqualTo(cell.hasUnreadable("/"));
         });
+    }
+
+    static void activity(Cell cell) {
+        ClusterActivity activity = cell.session().activity().orElseThrow();
+        List<ActivityMeter.Rates> reports = new CopyOnWriteArrayList<>();
+        if (!cell.fixture().keepsQuorum()) {
+            cell.read(() -> {
+                throw new AssertionError(activity.run(Bytes.EMPTY, reports::add));
+            });
+            return;
+        }
+        Future<?> run = cell.clock().submit(() -> activity.run(Bytes.EMPTY, reports::add));
+        cell.clock().settle();
+        cell.keys("/")
+                .keySet()
+                .forEach(name -> cell.cluster().put(FlatKeys.key(name).bytes(), Bytes.EMPTY, 0));
+        cell.clock().settle();
+        cell.clock().advance(Duration.ofSeconds(7));
+
+        assertThat(run.cancel(true)).as("still running").isTrue();
+        assertKeys(
+                reports.getLast().keys().stream()
+                        .map(row -> TreePath.of(row.name(), TreePath.SLASH))
+                        .toList(),
+                cell.readable("/"));
+        assertThat(reports.getLast().isRestricted()).isEqualTo(cell.hasUnreadable("/"));
     }
 
     static void history(Cell cell) {

@@ -8,9 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
@@ -19,7 +17,6 @@ import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
-import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 
 /** The Leases page. Confined to the FX thread. */
@@ -51,12 +48,8 @@ public final class LeasesTool implements Tool {
     }
 
     private void addUnsupported(CommandTable commands, ToolPanes panes) {
-        EmptyState empty = new EmptyState();
-        Button other = commands.bind(
-                AppCommand.OTHER_API,
-                Nodes.button(Icon.KEY, page.text("leases.showV3"), () -> commands.run(AppCommand.OTHER_API)));
-        empty.display(Icon.CLOCK, page.text("leases.title"), page.text("leases.v2"), other);
-        panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, empty);
+
+        panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, page.v3Only(ID, Icon.CLOCK, commands));
     }
 
     private void add(ClusterLeases leases, CommandTable commands, ToolPanes panes) {

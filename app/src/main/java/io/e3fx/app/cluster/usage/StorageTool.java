@@ -8,7 +8,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.Bytes;
@@ -49,7 +48,8 @@ public final class StorageTool implements Tool {
         holder.sceneProperty().subscribe(scene -> {
             if (scene != null && holder.getChildren().isEmpty()) {
                 holder.getChildren()
-                        .add(source().map(source -> view(source, commands)).orElseGet(() -> unsupported(commands)));
+                        .add(source().map(source -> view(source, commands))
+                                .orElseGet(() -> page.v3Only(ID, Icon.STORAGE, commands)));
             }
         });
         panes.addPage(ID, page.text("storage.title"), Icon.STORAGE, holder);
@@ -99,17 +99,5 @@ public final class StorageTool implements Tool {
             }
         });
         return responsive;
-    }
-
-    private Node unsupported(CommandTable commands) {
-        EmptyState empty = new EmptyState();
-        empty.display(
-                Icon.STORAGE,
-                page.text("storage.title"),
-                page.text("storage.v2"),
-                commands.bind(
-                        AppCommand.OTHER_API,
-                        Nodes.button(Icon.KEY, page.text("storage.showV3"), () -> commands.run(AppCommand.OTHER_API))));
-        return empty;
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.cluster.activity.ActivityTool;
 import io.e3fx.app.cluster.auth.AccountsTool;
 import io.e3fx.app.cluster.health.MemberComparisonTool;
 import io.e3fx.app.cluster.health.OverviewTool;
@@ -38,6 +39,7 @@ public final class Tools {
             LeasesTool.feature(),
             AccountsTool.feature(),
             StorageTool.feature(of -> of.members().clusterProperty()),
+            ActivityTool.feature(),
             ImportExportTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks));
 
     private Tools() {}

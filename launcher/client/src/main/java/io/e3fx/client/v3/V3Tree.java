@@ -129,7 +129,7 @@ final class V3Tree extends V3Keys implements KeyAccess {
         long first = since > 0
                 ? since
                 : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-        RangeWatch watch = RangeWatch.open(calls, readable, path.toString(), first);
+        RangeWatch watch = RangeWatch.open(calls, readable, path.toString(), first, /* wantsPrevious= */ true);
         return new ChangeStream(
                 calls, directories, Watch.subtree(path), watch, readable.equals(List.of(ByteRange.ALL)));
     }

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An open watch of ranges, with previous values. One thread reads it, and any thread may close it. */
+/** An open watch of ranges. One thread reads it, and any thread may close it. */
 public final class RangeWatch implements AutoCloseable {
     /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
     private static final int BATCH_REVISIONS = 1000;
@@ -48,7 +48,8 @@ public final class RangeWatch implements AutoCloseable {
     }
 
     /** Watches the ranges from revision {@code since} on. Errors name the subject. The caller closes the result. */
-    public static RangeWatch open(V3Calls calls, List<ByteRange> ranges, String subject, long since)
+    public static RangeWatch open(
+            V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
             throws EtcdException, InterruptedException {
         List<WatchRequest> requests = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
@@ -56,7 +57,7 @@ public final class RangeWatch implements AutoCloseable {
                                 .setKey(range.key())
                                 .setRangeEnd(range.rangeEnd())
                                 .setStartRevision(since)
-                                .setPrevKv(true))
+                                .setPrevKv(wantsPrevious))
                         .build())
                 .toList();
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);

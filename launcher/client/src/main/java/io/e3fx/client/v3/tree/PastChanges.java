@@ -124,7 +124,7 @@ public final class PastChanges {
             // full batch gets a response.
             long start = seen;
             try (RangeWatch stream =
-                    RangeWatch.open(calls, List.of(range), place.key().toString(), start)) {
+                    RangeWatch.open(calls, List.of(range), place.key().toString(), start, /* wantsPrevious= */ true)) {
                 follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {

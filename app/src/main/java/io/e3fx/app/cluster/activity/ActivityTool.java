@@ -1,0 +1,54 @@
+package io.e3fx.app.cluster.activity;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.activity.ClusterActivity;
+import io.e3fx.icons.Icon;
+import java.util.Optional;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+import javafx.scene.layout.StackPane;
+
+/** The Activity page. Confined to the FX thread. */
+public final class ActivityTool implements Tool {
+
+    private static final String ID = "activity";
+    private static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, "Shortcut+6", AppCommand.Place.RAIL);
+
+    private final Page page;
+
+    public static <M> Feature<M> feature() {
+        return Feature.live((page, _) -> new ActivityTool(page), OPEN);
+    }
+
+    private ActivityTool(Page page) {
+        this.page = page;
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        StackPane holder = new StackPane();
+        StringProperty badge = panes.addPage(ID, page.text("activity.title"), Icon.LIVE, holder);
+        holder.sceneProperty().subscribe(scene -> {
+            if (scene != null && holder.getChildren().isEmpty()) {
+                Optional<Node> view = page.session().activity().map(activity -> view(activity, commands, badge));
+                holder.getChildren().add(view.orElseGet(() -> page.v3Only(ID, Icon.LIVE, commands)));
+            }
+        });
+        commands.on(OPEN, () -> panes.open(ID));
+    }
+
+    private Node view(ClusterActivity activity, CommandTable commands, StringProperty badge) {
+        ActivityViewModel model = new ActivityViewModel(page, activity);
+        page.scope().add(model::stop);
+        badge.bind(model.runningProperty().map(isRunning -> isRunning ? page.text("activity.badge") : ""));
+        return new ActivityView(page, model, path -> {
+            commands.run(AppCommand.FOCUS_TREE);
+            page.cluster().keys().reveal(path);
+        });
+    }
+}

@@ -1,0 +1,112 @@
+package io.e3fx.app.session.activity;
+
+import io.e3fx.app.session.activity.WriteCounts.Measure;
+import io.e3fx.client.Bytes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Ranks names by their writes in a sliding window. Every name in the window is counted, so the ranking is exact, and the
+ * caller must limit {@link #heapBytes}. Not thread-safe.
+ */
+public final class TopWrites {
+
+    public static final int WINDOW_SECONDS = 10;
+    public static final int HISTORY_SECONDS = 60;
+
+    /** The number of rows for each measure. */
+    public static final int MAX_ROWS = 100;
+
+    private static final int COUNTER_BYTES = 160;
+
+    /**
+     * A key or a prefix.
+     *
+     * @param counts the writes in the window
+     * @param history the writes of each second, oldest first; it starts one window before the row was first listed
+     */
+    public record Row(Bytes name, WriteCounts counts, List<WriteCounts> history) {
+
+        public double perSecond(Measure measure) {
+            return (double) counts.get(measure) / Math.min(history.size(), WINDOW_SECONDS);
+        }
+    }
+
+    private final Deque<Map<Bytes, WriteCounts>> seconds = new ArrayDeque<>();
+    private final Map<Bytes, WriteCounts> window = new HashMap<>();
+    private Map<Bytes, WriteCounts> current = new HashMap<>();
+    private Map<Bytes, Row> listed = Map.of();
+    private long heapBytes;
+
+    TopWrites() {}
+
+    void add(Bytes name, WriteCounts counts) {
+        heapBytes += current.containsKey(name) ? 0 : name.size() + COUNTER_BYTES;
+        current.merge(name, counts, WriteCounts::plus);
+        window.merge(name, counts, WriteCounts::plus);
+    }
+
+    /** Returns a name's writes in the window, which includes the current second. */
+    WriteCounts counts(Bytes name) {
+        return window.getOrDefault(name, WriteCounts.NONE);
+    }
+
+    /** An estimate of the counters' size. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Returns the top rows by each measure, ordered by name. If there is space, an idle row stays until its history is flat. */
+    List<Row> endSecond() {
+        seconds.add(current);
+        Map<Bytes, Row> rows = new TreeMap<>();
+        for (Measure measure : Measure.values()) {
+            top(measure).forEach(name -> rows.computeIfAbsent(name, this::row));
+        }
+        listed.keySet().stream()
+                .filter(name -> !rows.containsKey(name))
+                .map(this::row)
+                .filter(row -> !row.history().stream().allMatch(WriteCounts.NONE::equals))
+                .limit(Math.max(0, MAX_ROWS - rows.size()))
+                .forEach(row -> rows.put(row.name(), row));
+        listed = rows;
+        current = new HashMap<>();
+        if (seconds.size() == WINDOW_SECONDS) {
+            seconds.remove().forEach(this::expire);
+        }
+        return List.copyOf(rows.values());
+    }
+
+    private void expire(Bytes name, WriteCounts counts) {
+        heapBytes -= name.size() + COUNTER_BYTES;
+        window.computeIfPresent(name, (_, total) -> total.equals(counts) ? null : total.minus(counts));
+    }
+
+    private Stream<Bytes> top(Measure measure) {
+        var top = new PriorityQueue<Map.Entry<Bytes, Long>>(Map.Entry.comparingByValue());
+        window.forEach((name, counts) -> {
+            if (counts.get(measure) > (top.size() < MAX_ROWS ? 0 : top.element().getValue())) {
+                top.add(Map.entry(name, counts.get(measure)));
+            }
+            if (top.size() > MAX_ROWS) {
+                top.remove();
+            }
+        });
+        return top.stream().map(Map.Entry::getKey);
+    }
+
+    private Row row(Bytes name) {
+        Row before = listed.get(name);
+        Stream<WriteCounts> history = before == null
+                ? seconds.stream().map(second -> second.getOrDefault(name, WriteCounts.NONE))
+                : Stream.concat(before.history().stream(), Stream.of(current.getOrDefault(name, WriteCounts.NONE)))
+                        .skip(before.history().size() < HISTORY_SECONDS ? 0 : 1);
+        return new Row(name, counts(name), history.toList());
+    }
+}

@@ -1,0 +1,126 @@
+package io.e3fx.app.session.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.activity.ActivityMeter.Stop;
+import io.e3fx.app.session.activity.TopWrites.Row;
+import io.e3fx.app.session.activity.WriteCounts.Measure;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.v3.range.WriteWatch.Change;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ActivityMeterTest {
+
+    private ActivityMeter meter = new ActivityMeter(Bytes.EMPTY, '/', false);
+
+    @Test
+    void listsTheExactTopOfTheWindowByEachMeasure() {
+        Random random = new Random(1);
+        List<Change> all = new ArrayList<>();
+        for (int second = 0; second < 25; second++) {
+            for (int i = 0; i < 1000; i++) {
+                Bytes key = Bytes.of("/k" + (second * 50 + random.nextInt(1 + random.nextInt(5000))));
+                all.add(new Change(key, random.nextBoolean(), 1 + random.nextInt(1000), 1));
+                assertThat(meter.add(all.getLast())).isEmpty();
+            }
+            Map<Bytes, WriteCounts> truth = new HashMap<>();
+            for (Change change : all.subList(Math.max(0, all.size() - 10_000), all.size())) {
+                int deletes = change.isDelete() ? 1 : 0;
+                truth.merge(change.key(), new WriteCounts(1 - deletes, deletes, change.bytes()), WriteCounts::plus);
+            }
+
+            List<Row> rows = meter.endSecond(0).keys();
+
+            assertThat(rows)
+                    .hasSizeBetween(100, 300)
+                    .allMatch(row -> row.counts().equals(truth.get(row.name())));
+            for (Measure measure : Measure.values()) {
+                assertThat(top(rows.stream().map(Row::counts), measure))
+                        .isEqualTo(top(truth.values().stream(), measure));
+            }
+        }
+    }
+
+    @Test
+    void idleRowStaysUntilItsChartIsFlat() {
+        assertThat(put("/a", 2)).isEmpty();
+        for (int second = 1; second <= 60; second++) {
+            Row row = meter.endSecond(0).keys().getFirst();
+            assertThat(row.perSecond(Measure.PUTS)).isEqualTo(second <= 10 ? 1.0 / second : 0);
+            assertThat(row.history()).hasSize(second).startsWith(new WriteCounts(1, 0, 2));
+        }
+        assertThat(meter.endSecond(0)).isEqualTo(ActivityMeter.Rates.NONE);
+    }
+
+    @Test
+    void countsEightLevelsBelowTheWatchedPrefixAndNoneAbove() {
+        meter = new ActivityMeter(Bytes.of("a:b:"), ':', false);
+        assertThat(put("a:b:1:2:3:4:5:6:7:8:9:key", 1)).isEmpty();
+
+        assertThat(meter.endSecond(0).prefixes())
+                .extracting(row -> row.name().text())
+                .hasSize(9)
+                .startsWith("a:b:", "a:b:1:")
+                .endsWith("a:b:1:2:3:4:5:6:7:8:");
+    }
+
+    @Test
+    void stopsAboveTheChangeLimit() {
+        assertThat(IntStream.range(0, 200_000).allMatch(_ -> put("/a", 2).isEmpty()))
+                .isTrue();
+        assertThat(put("/a", 2)).contains(Stop.TRAFFIC);
+    }
+
+    @Test
+    void byteLimitAppliesToOneWindow() {
+        assertThat(put("/a", 100 << 20)).isEmpty();
+        endSeconds(10, 0);
+        assertThat(put("/a", 100 << 20)).isEmpty();
+        endSeconds(9, 0);
+        assertThat(put("/a", 1)).contains(Stop.TRAFFIC);
+    }
+
+    @Test
+    void memoryLimitAppliesToOneWindow() {
+        String deep = "x".repeat(1 << 20) + "/".repeat(7);
+        for (int i = 0; i < 14; i++) {
+            endSeconds(i == 7 ? 10 : 0, 0);
+            assertThat(put(i % 7 + deep, 1)).isEmpty();
+        }
+        assertThat(put(deep, 1)).contains(Stop.MEMORY);
+    }
+
+    @Test
+    void stopsWhenAChangeArrivesFiveSecondsLate() {
+        endSeconds(5, 1);
+        assertThat(put("/a", 2)).isEmpty();
+        endSeconds(1, 1);
+        assertThat(put("/b", 2)).contains(Stop.BEHIND);
+    }
+
+    private Optional<Stop> put(String key, int bytes) {
+        return meter.add(new Change(Bytes.of(key), false, bytes, 1));
+    }
+
+    private void endSeconds(int count, long revision) {
+        for (int i = 0; i < count; i++) {
+            var _ = meter.endSecond(revision);
+        }
+    }
+
+    private static List<Long> top(Stream<WriteCounts> counts, Measure measure) {
+        return counts.map(each -> each.get(measure))
+                .sorted(Comparator.reverseOrder())
+                .limit(100)
+                .toList();
+    }
+}

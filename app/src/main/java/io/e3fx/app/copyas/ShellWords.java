@@ -14,11 +14,12 @@ public final class ShellWords {
      *
      * @param words the program and its arguments
      * @param isRedirected whether its output goes into a file or another program
+     * @param rest the text after the command, starting with the operator or line break that ended it
      */
-    record Command(List<String> words, boolean isRedirected) {}
+    public record Command(List<String> words, boolean isRedirected, String rest) {}
 
     /** Thrown when the line uses shell syntax beyond plain words and quoting. */
-    static final class UnsupportedSyntaxException extends Exception {
+    public static final class UnsupportedSyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
         UnsupportedSyntaxException(String what) {
@@ -47,12 +48,17 @@ public final class ShellWords {
      *
      * @throws UnsupportedSyntaxException with the unsupported metacharacter or the unterminated quote as its message
      */
-    static Command split(String line) throws UnsupportedSyntaxException {
-        return new ShellWords(line).split();
+    public static Command split(String line) throws UnsupportedSyntaxException {
+        return new ShellWords(line).split(false);
     }
 
-    private Command split() throws UnsupportedSyntaxException {
-        while (at < line.length() && !isPipe()) {
+    /** Like {@link #split(String)}, but skips a comment, and also stops at a line break or a here-document. */
+    public static Command splitLine(String text) throws UnsupportedSyntaxException {
+        return new ShellWords(text).split(true);
+    }
+
+    private Command split(boolean isOneLine) throws UnsupportedSyntaxException {
+        while (at < line.length() && !isPipe() && !(isOneLine && reachesLineEnd())) {
             char c = line.charAt(at++);
             switch (c) {
                 case ' ', '\t', '\n', '\r' -> end();
@@ -69,7 +75,15 @@ public final class ShellWords {
             }
         }
         end();
-        return new Command(words, isRedirected);
+        return new Command(words, isRedirected, line.substring(at));
+    }
+
+    private boolean reachesLineEnd() {
+        if (!isInWord && line.charAt(at) == '#') {
+            at = (line + '\n').indexOf('\n', at);
+            return true;
+        }
+        return line.charAt(at) == '\n' || line.startsWith("<<", at);
     }
 
     private boolean isPipe() {

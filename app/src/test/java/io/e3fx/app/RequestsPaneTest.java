@@ -2,9 +2,17 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.messages.PutRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 class RequestsPaneTest extends KitWindow {
@@ -25,5 +33,162 @@ class RequestsPaneTest extends KitWindow {
         driver.click("#dialog-cancel");
         driver.enter("#requests-filter", "kv/put");
         assertThat(driver.count("#requests-table .table-row-cell:filled")).isOne();
+    }
+
+    @Test
+    void runsTransactionAndUndoesIt() {
+        put("/a", "old");
+        openDialog(access(ApiVersion.V3));
+        run("etcdctl txn\nvalue(\"/a\") = \"old\"\n\ndel /a\nput /b \"" + "x".repeat(9000) + "\"");
+        assertThat(text("#run-answer")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
+        expect("You can undo this");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        undo();
+        driver.expect("the undo", () -> get("/a").equals("old") && get("/b").isEmpty());
+    }
+
+    @Test
+    void countsKeysBeforeBulkDeletes() {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/a", "1", lease);
+        put("/b", "2");
+        openDialog(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
+        run("del --prefix ''");
+        expect("up to 2 keys. Undo can restore");
+        driver.press(KeyCode.ESCAPE);
+        run("lease revoke " + Long.toHexString(lease));
+        expect("up to 1 key. This cannot be undone.");
+        assertThat(cluster.entries()).hasSize(2);
+        driver.type("production\n");
+        expect("Done.");
+        assertThat(cluster.entries()).hasSize(1);
+    }
+
+    @Test
+    void rejectsUnsafeCommands() {
+        openDialog(access(ApiVersion.V3));
+        assertRejected("etcdctl --endpoints " + kit.cluster().url() + " del /a", "may be another cluster");
+        assertRejected("ETCDCTL_ENDPOINTS=" + kit.freeEndpoint() + " etcdctl put a b", "may be another cluster");
+        assertRejected("ETCDCTL_API=2 etcdctl get a", "only on v3 keys");
+        assertRejected("member remove 1", "Use the Cluster page");
+        assertRejected("del /a\n/z", "Enter one command");
+        assertRejected("put /a b>c", "Enter one command");
+        assertRejected("txn\n\n\n\nput a b", "unexpected text");
+        assertRejected("get --nope", "unknown flag");
+        run("etcdctl --endpoints " + cluster.url() + " put /bin/curl 1");
+        assertThat(get("/bin/curl")).isEqualTo("1");
+    }
+
+    @Test
+    void readOnlyTabOnlyReads() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        for (String write : List.of("put a b", "lease keep-alive 1", "alarm disarm", "compaction 1")) {
+            assertRejected(write, "This connection is read-only");
+        }
+        run("txn\n\nget /a");
+        assertThat(text("#run-answer")).endsWith("/a\n1\n");
+        run("endpoint health --cluster");
+        assertThat(text("#run-answer")).contains("is healthy");
+    }
+
+    @Test
+    void protectsKubernetesKeys() {
+        put("/registry/secrets/a", "k8s\0\n\f\n\2v1\22\6Secret");
+        openDialog(access(ApiVersion.V3));
+        driver.type("del /registry/secrets/a\n");
+        driver.expect("the denial", () -> driver.isUsable("#dialog-denial"));
+        assertThat(cluster.entries()).hasSize(1);
+    }
+
+    @Test
+    void reportsLostResponseWithoutResending() {
+        openDialog(access(ApiVersion.V3));
+        long before = cluster.revision();
+        cluster.traffic().dropNextResponse(sent -> sent.message().orElse(null) instanceof PutRequest);
+        run("put /a 1");
+        expect("may have been applied, and cannot be undone");
+        assertThat(cluster.revision()).isEqualTo(before + 1);
+        driver.click("#dialog-cancel");
+        driver.open("changes");
+        expect("Sent, no response");
+    }
+
+    @Test
+    void boundsReadsAndWatches() {
+        IntStream.rangeClosed(0, 10_000).forEach(i -> put("/d/" + i, "v"));
+        openDialog(access(ApiVersion.V3));
+        run("get --prefix ''");
+        expect("Only the first 1,000 keys");
+        run("get --prefix '' --sort-by modify --limit 1");
+        assertThat(text("#run-answer")).contains("would load all 10,001 keys");
+        run("watch /w");
+        put("/w", "1");
+        driver.expect("the event", () -> text("#run-answer").equals("PUT\n/w\n1\n"));
+        driver.click("#run-stop");
+        run("watch --prefix /d --rev 1");
+        expect("cut at 64 KiB");
+        run("del --prefix /d");
+        expect("up to 10,001 keys. This cannot be undone.");
+    }
+
+    @Test
+    void completesKeysAndRecallsCommandsWithoutPasswords() {
+        put("/my app/name", "1");
+        openDialog(access(ApiVersion.V3));
+        driver.type("get /m");
+        driver.press(KeyCode.TAB);
+        driver.expect("the directory", () -> text("#run-line").equals("get '/my app/'"));
+        driver.press(KeyCode.TAB);
+        driver.expect("the key", () -> text("#run-line").equals("get '/my app/name'"));
+        driver.press(KeyCode.ENTER);
+        expect("Done.");
+        run("--user root:secret get a");
+        run("user add bob:secret");
+        driver.click("#dialog-cancel");
+        driver.click("#requests-runCurl");
+        driver.press(KeyCode.UP);
+        assertThat(text("#run-line")).isEqualTo("get '/my app/name'");
+    }
+
+    private void openDialog(ConnectionSettings access) {
+        open(access);
+        driver.open("requests");
+        driver.click("#requests-runCurl");
+    }
+
+    private void enter(String command) {
+        driver.robot().interact(() -> area("#run-line").setText(command));
+        driver.settle();
+    }
+
+    private void run(String command) {
+        enter(command);
+        driver.click("#dialog-action");
+        driver.settle();
+    }
+
+    private void assertRejected(String command, String reason) {
+        enter(command);
+        expect(reason);
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+    }
+
+    private void undo() {
+        driver.click("#dialog-cancel");
+        driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
+        driver.settle();
+    }
+
+    private void expect(String text) {
+        driver.expect(text, () -> driver.showsPartly(text));
+    }
+
+    private String text(String id) {
+        return FxExtension.onFx(() -> area(id).getText());
+    }
+
+    private TextArea area(String id) {
+        return driver.robot().lookup(id).queryAs(TextArea.class);
     }
 }

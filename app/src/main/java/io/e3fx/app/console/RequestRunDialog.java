@@ -1,9 +1,12 @@
 package io.e3fx.app.console;
 
 import io.e3fx.app.copyas.CurlParser;
+import io.e3fx.app.copyas.ShellWords;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.app.session.requests.Secrets;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Latest;
@@ -11,37 +14,68 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 /**
- * Previews a request to the tab's cluster, sends it after confirmation, and shows the response. The request is a pasted
- * curl command or a replay of an earlier one.
+ * Previews a request to the tab's cluster, sends it after confirmation, and shows the response. The request is an
+ * etcdctl or curl command, or a replay of an earlier one.
  */
 final class RequestRunDialog extends RequestDialog {
 
     /** The most characters that a text area shows without stalling. A response can be as large as 1 MiB. */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
+    /** A valid command. {@code need} is empty for a read. */
+    private record Ready(Optional<Need> need, boolean hasPassword, boolean runsOnEnter, Runnable send) {}
+
     private final Page page;
+    private final JournaledKeys keys;
+    private final Supplier<ObservedCluster> members;
     private final RawRequests sender;
     private final Texts texts;
     private final Latest running;
-    private final TextArea line = new FormArea();
+    private final CommandField field;
+    private final Node stop;
+    private final BooleanProperty isBusy = new SimpleBooleanProperty();
     private final TextArea responseBody = FormArea.readOnly("");
     private final Label request;
     private final Label notes;
     private final Label status;
-    private final ObjectProperty<Optional<RawRequest>> ready = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<Ready>> ready = new SimpleObjectProperty<>(Optional.empty());
+    private Output output = new Output();
+    private boolean isClosed;
 
-    RequestRunDialog(Page page, RawRequests sender, Optional<RawRequest> replayed) {
+    RequestRunDialog(
+            Page page,
+            RawRequests sender,
+            JournaledKeys keys,
+            Supplier<ObservedCluster> members,
+            List<String> history,
+            Optional<RawRequest> replayed) {
         super(
                 page.host().window(),
                 Icon.TERMINAL,
@@ -50,6 +84,9 @@ final class RequestRunDialog extends RequestDialog {
                 page.text("run.close"));
         this.page = page;
         this.sender = sender;
+        this.keys = keys;
+        this.members = members;
+        field = new CommandField(page, history);
         texts = page.context().texts();
         running = new Latest(page.context().background());
         Controls ui = page.controls("run");
@@ -58,89 +95,243 @@ final class RequestRunDialog extends RequestDialog {
         notes = ui.label("notes", "remark");
         status = ui.label("status", "field-name");
         Nodes.show(ui.named("answer", responseBody, "code"), false);
+        stop = ui.id("stop", addButton(ui.text("stop"), () -> {
+            running.cancel();
+            finish(ui.text("stopped"));
+        }));
+        stop.setVisible(false);
+        action().disableProperty().bind(isBusy.or(ready.isEqualTo(Optional.empty())));
         if (replayed.isPresent()) {
-            prepare(replayed.get());
+            prepare(replayed.get(), false, Stream.empty());
             notes.setText(ui.text(replayed.get().isRead() ? "replay.read" : "replay.write"));
             setDestructive(!replayed.get().isRead());
         } else {
-            line.setWrapText(true);
-            line.setPrefRowCount(4);
-            line.setPromptText(ui.text("curl.prompt"));
-            line.textProperty().subscribe(this::read);
-            append(field(ui.text("curl.label"), ui.id("line", line)));
+            field.line().textProperty().subscribe(this::read);
+            field.line().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+                if (press.getCode() == KeyCode.ENTER
+                        && !press.isShiftDown()
+                        && ready.get().filter(Ready::runsOnEnter).isPresent()) {
+                    press.consume();
+                    if (action().isVisible()) {
+                        action().fire();
+                    }
+                }
+            });
+            append(field);
         }
         append(Nodes.label(ui.text("request"), "field-name"), request, notes, status, responseBody);
         content().getStyleClass().add("connect-content");
-        denyWhen(ready.map(next -> next.filter(one -> !one.isRead())
-                .flatMap(_ -> page.availability().denial(Need.MAINTAIN).getValue())));
+        denyWhen(ready.flatMap(next -> next.flatMap(Ready::need)
+                .map(page.availability()::denial)
+                .orElseGet(() -> new SimpleObjectProperty<>(Optional.empty()))));
         widen();
-        onClosed(running::cancel);
+        onClosed(() -> {
+            isClosed = true;
+            running.cancel();
+            field.cancel();
+        });
     }
 
     @Override
     protected Node firstFocus() {
-        return ready.get().isPresent() ? action() : line;
+        return ready.get().isPresent() ? action() : field.line();
     }
 
     private void read(String text) {
         ready.set(Optional.empty());
-        action().setDisable(true);
         request.setText("");
+        status.setText(isBusy.get() ? status.getText() : "");
         switch (CurlParser.parse(text)) {
-            case CurlParser.Result.Invalid(var reason, var what) ->
+            case CurlParser.Result.Invalid(var reason, var what) -> {
                 notes.setText(texts.get("run.wrong." + reason, what));
+                // An argument of etcdctl may be the word "curl".
+                if (reason == CurlParser.Reason.NOT_CURL
+                        || (reason != CurlParser.Reason.TOO_LONG && isKeyCommand(text))) {
+                    readEtcdctl(text);
+                }
+            }
+            case CurlParser.Result.Parsed _ when isKeyCommand(text) -> readEtcdctl(text);
             case CurlParser.Result.Parsed parsed -> {
-                prepare(parsed.request());
                 String use = texts.get(parsed.request().isRead() ? "run.reads" : "run.writes", parsed.host());
                 Stream<String> ignored = parsed.notes().stream().sorted().map(note -> texts.get("run.note." + note));
-                notes.setText(texts.join(Stream.concat(Stream.of(use), ignored)));
+                prepare(
+                        parsed.request(),
+                        parsed.notes().contains(CurlParser.Note.USER),
+                        Stream.concat(Stream.of(use), ignored));
             }
         }
     }
 
-    private void prepare(RawRequest next) {
-        ready.set(Optional.of(next));
-        String body = next.bodyText().map(text -> "\n" + text).orElse("");
-        String all = next.method() + " " + next.target() + body;
-        request.setText(all.length() > 600 ? all.substring(0, 600) + "\u2026" : all);
-        action().setDisable(false);
+    private static boolean isKeyCommand(String text) {
+        return Stream.of(text.split("curl", 2)[0].split("\\s"))
+                .anyMatch(Set.of("get", "put", "del", "watch")::contains);
     }
 
-    /** Sends the request. Anything but a read is confirmed like a bulk change, because its effect is unknown. */
-    @Override
-    protected void send() {
-        RawRequest next = ready.get().orElseThrow();
-        if (next.isRead()) {
-            send(next);
-        } else {
-            page.safeguard().confirmIfProduction(next.method() + " " + next.path(), () -> send(next));
+    private void readEtcdctl(String text) {
+        try {
+            EtcdctlParser.Line line = EtcdctlParser.parse(text);
+            Optional<CommandCalls> calls = page.session().commandCalls();
+            if (calls.isEmpty() || "2".equals(line.command().environment().get("ETCDCTL_API"))) {
+                notes.setText(texts.get("run.wrong.NOT_CURL"));
+                return;
+            }
+            switch (line.command().preview()) {
+                case EmbeddedCommand.Printed(String error)
+                when error.contains("Error: ") -> notes.setText(shorten(error.substring(error.indexOf("Error: "))));
+                case EmbeddedCommand.Printed(String help) -> {
+                    notes.setText("");
+                    ready.set(Optional.of(new Ready(Optional.empty(), true, true, () -> showOutput("", help))));
+                }
+                case EmbeddedCommand.Planned plan ->
+                    prepare(() -> new EtcdctlRun(page, calls.get(), members.get(), line, plan), text);
+            }
+        } catch (ShellWords.UnsupportedSyntaxException e) {
+            notes.setText(texts.get("run.wrong.SHELL", shorten(String.valueOf(e.getMessage()))));
         }
     }
 
+    /** {@code next} is called again for each run, because the members may have changed. */
+    private void prepare(Supplier<EtcdctlRun> next, String text) {
+        EtcdctlRun run = next.get();
+        boolean hasPassword = run.plan().hasPassword() || hasPassword(run.request());
+        boolean isComplete = !run.plan().name().equals("txn") && !text.endsWith("\\");
+        Ready command = new Ready(run.need(), hasPassword, isComplete, () -> confirm(next.get()));
+        run.rejection().ifPresentOrElse(notes::setText, () -> prepare(command, run.request(), run.notes()));
+    }
+
+    /** Anything but a read is confirmed like a bulk change, because its effect is unknown. */
+    private void prepare(RawRequest next, boolean hasLogin, Stream<String> remarks) {
+        Runnable send = next.isRead()
+                ? () -> send(next)
+                : () -> page.safeguard().confirmIfProduction(next.method() + " " + next.path(), () -> send(next));
+        Optional<Need> need = Optional.of(Need.MAINTAIN).filter(_ -> !next.isRead());
+        prepare(new Ready(need, hasLogin || hasPassword(next), false, send), next, remarks);
+    }
+
+    private void prepare(Ready command, RawRequest next, Stream<String> remarks) {
+        ready.set(Optional.of(command));
+        String body = Secrets.masked(next).bodyText().map(text -> "\n" + text).orElse("");
+        request.setText(shorten(next.method() + " " + next.target() + body));
+        Stream<String> secret = Stream.of(texts.get("run.note.PASSWORD")).filter(_ -> command.hasPassword());
+        notes.setText(texts.join(Stream.concat(remarks, secret)));
+    }
+
+    private static boolean hasPassword(RawRequest request) {
+        return !Secrets.masked(request).equals(request);
+    }
+
+    static String shorten(String text) {
+        return text.length() > 600 ? text.substring(0, 600) + "\u2026" : text;
+    }
+
+    @Override
+    protected void send() {
+        Ready next = ready.get().orElseThrow();
+        if (!next.hasPassword() && !field.line().getText().isEmpty()) {
+            field.remember();
+        }
+        field.line().requestFocus();
+        field.line().selectAll();
+        next.send().run();
+    }
+
     private void send(RawRequest next) {
-        action().setDisable(true);
-        status.setText(texts.get("run.inProgress"));
+        begin(next.isRead());
         running.request(() -> sender.run(next), this::showResponse, this::showFailure);
     }
 
+    private void confirm(EtcdctlRun run) {
+        begin(true);
+        running.request(
+                run::warning,
+                warning -> {
+                    finish("");
+                    run.confirm(warning, () -> start(run));
+                },
+                this::showFailure);
+    }
+
+    private void start(EtcdctlRun run) {
+        begin(run.isStoppable());
+        Output out = output;
+        out.isWatch = run.plan().name().equals("watch");
+        // Wrapping would break etcdctl's tables.
+        responseBody.setWrapText(run.line().command().words().stream().noneMatch(word -> word.endsWith("table")));
+        if (run.isStoppable()) {
+            running.run(() -> out.qualify(run.run(keys, out)), this::finish);
+        } else {
+            page.context().background().run(() -> out.qualify(run.run(keys, out)), this::finish);
+        }
+    }
+
+    private void begin(boolean isStoppable) {
+        output = new Output();
+        isBusy.set(true);
+        stop.setVisible(isStoppable);
+        status.setText(texts.get("run.inProgress"));
+        responseBody.clear();
+    }
+
+    private void finish(String outcome) {
+        isBusy.set(false);
+        stop.setVisible(false);
+        status.setText(outcome);
+        if (isClosed) {
+            page.host().warn("etcdctl: " + outcome);
+        }
+    }
+
     private void showResponse(RawRequests.Response response) {
-        action().setDisable(false);
-        status.setText(texts.get(
-                "run.answered",
-                response.reply().status(),
-                response.duration().toMillis(),
-                response.reply().endpoint()));
-        String body = response.reply().body();
-        responseBody.setText(
-                body.length() > MAX_SHOWN_CHARS
-                        ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut")
-                        : body);
+        RawReply reply = response.reply();
+        responseBody.setWrapText(true);
+        showOutput(
+                texts.get("run.answered", reply.status(), response.duration().toMillis(), reply.endpoint()),
+                reply.body());
+    }
+
+    private void showOutput(String outcome, String body) {
+        finish(outcome);
+        showBody(body.substring(0, Math.min(body.length(), MAX_SHOWN_CHARS)), body.length() > MAX_SHOWN_CHARS);
+    }
+
+    private void showBody(String body, boolean isCut) {
+        responseBody.setText(isCut ? body + "\n" + texts.get("run.cut") : body);
         Nodes.show(responseBody, true);
     }
 
     private void showFailure(EtcdException failure) {
-        action().setDisable(false);
-        status.setText(page.describe(failure));
+        finish(page.describe(failure));
         Nodes.show(responseBody, false);
+    }
+
+    /** Shows a command's output as it arrives. It fails once it is full, which ends a watch. */
+    private final class Output extends OutputStream {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final AtomicBoolean isPosted = new AtomicBoolean();
+        private boolean isWatch;
+
+        @Override
+        public void write(int b) throws IOException {
+            if (bytes.size() > MAX_SHOWN_CHARS) {
+                throw new IOException("the output is full");
+            }
+            bytes.write(b);
+            if (!isPosted.getAndSet(true)) {
+                page.context().background().mailbox().post(this::show);
+            }
+        }
+
+        private void show() {
+            isPosted.set(false);
+            if (equals(output)) {
+                showBody(bytes.toString(StandardCharsets.UTF_8), bytes.size() > MAX_SHOWN_CHARS);
+                responseBody.positionCaret(isWatch ? responseBody.getLength() : 0);
+            }
+        }
+
+        /** Adds to the outcome that the output is incomplete, if it is. */
+        String qualify(String outcome) {
+            return bytes.size() > MAX_SHOWN_CHARS ? texts.join(Stream.of(outcome, texts.get("run.full"))) : outcome;
+        }
     }
 }

@@ -8,30 +8,38 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The Requests pane of a cluster's page, and the dialog that sends a request. */
 public final class RequestsTool implements Tool {
 
-    /** Prompts for a curl command and sends its request. */
+    /** Prompts for an etcdctl or curl command and runs it. */
     public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
     private final Page page;
     private final JournaledKeys keys;
     private final RawRequests sender;
     private final RequestsViewModel requests;
+    private final Supplier<ObservedCluster> members;
+    private final List<String> history = new ArrayList<>();
 
-    public static <M> Feature<M> feature(Function<M, JournaledKeys> access) {
+    public static <M> Feature<M> feature(Function<M, JournaledKeys> access, Function<M, ObservedCluster> members) {
         return Feature.optional(
-                (page, of) ->
-                        page.session().rawRequests().map(sender -> new RequestsTool(page, access.apply(of), sender)),
+                (page, of) -> page.session()
+                        .rawRequests()
+                        .map(sender -> new RequestsTool(page, access.apply(of), sender, () -> members.apply(of))),
                 RUN);
     }
 
-    private RequestsTool(Page page, JournaledKeys keys, RawRequests sender) {
+    private RequestsTool(Page page, JournaledKeys keys, RawRequests sender, Supplier<ObservedCluster> members) {
+        this.members = members;
         this.page = page;
         this.keys = keys;
         this.sender = page.cluster().kubernetesGuard().guard(sender);
@@ -47,6 +55,6 @@ public final class RequestsTool implements Tool {
 
     private void run(Optional<RawRequest> replayed) {
         RawRequests journaled = request -> keys.run(request, () -> sender.run(request), RawRequests.Response::reply);
-        new RequestRunDialog(page, journaled, replayed).show();
+        new RequestRunDialog(page, journaled, keys, members, history, replayed).show();
     }
 }

@@ -22,7 +22,7 @@ public final class ShellWords {
     public static final class UnsupportedSyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        UnsupportedSyntaxException(String what) {
+        public UnsupportedSyntaxException(String what) {
             super(what);
         }
     }

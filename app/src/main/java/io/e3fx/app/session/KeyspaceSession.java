@@ -11,6 +11,7 @@ import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.members.WriteProbe;
+import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.EtcdException;
@@ -124,6 +125,11 @@ public interface KeyspaceSession extends AutoCloseable {
 
     /** Sends raw requests that the user has typed. */
     default Optional<RawRequests> rawRequests() {
+        return Optional.empty();
+    }
+
+    /** The calls for etcdctl commands that the user has typed. */
+    default Optional<CommandCalls> commandCalls() {
         return Optional.empty();
     }
 

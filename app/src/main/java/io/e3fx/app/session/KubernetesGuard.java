@@ -135,6 +135,13 @@ public final class KubernetesGuard {
         }
     }
 
+    /** Throws if the request may change protected keys. Blocks. */
+    public void check(RawRequest request) throws EtcdException {
+        if (!request.isRead() && !KEYLESS.matcher(request.path()).matches()) {
+            check(List.of(), directoriesNamedIn(request));
+        }
+    }
+
     /** Wraps the keys so that every write is checked first. */
     public KeyAccess guard(KeyAccess keys) {
         return sampler.isEmpty() ? keys : new GuardedKeys(keys, this, false);
@@ -143,9 +150,7 @@ public final class KubernetesGuard {
     /** Wraps the sender so that requests that may change keys are checked first. */
     public RawRequests guard(RawRequests sender) {
         return request -> {
-            if (!request.isRead() && !KEYLESS.matcher(request.path()).matches()) {
-                check(List.of(), directoriesNamedIn(request));
-            }
+            check(request);
             return sender.run(request);
         };
     }

@@ -16,6 +16,7 @@ import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.members.WriteProbe;
+import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.session.requests.RequestLog;
@@ -208,6 +209,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<RawRequests> rawRequests() {
         return Optional.of(this);
+    }
+
+    @Override
+    public Optional<CommandCalls> commandCalls() {
+        return client instanceof V3Client v3 ? Optional.of(new CommandCalls(v3.calls())) : Optional.empty();
     }
 
     @Override

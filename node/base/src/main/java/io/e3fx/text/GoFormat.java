@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class GoFormat {
 
     /** A regular expression that matches a string literal and captures the text between the quotes. */
-    public static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*)\"";
+    public static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*+)\"";
 
     private static final String ESCAPED = "abfnrtv\\\"'";
     private static final String ESCAPES = "\u0007\b\f\n\r\t\u000b\\\"'";

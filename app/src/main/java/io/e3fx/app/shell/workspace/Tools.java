@@ -28,7 +28,9 @@ public final class Tools {
     private static final List<Feature<ClusterViewModel>> ALL = List.of(
             ChangesTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks, of -> of.tabs()::open),
             EventsTool.feature(ClusterViewModel::changes, ClusterViewModel::watched),
-            RequestsTool.feature(ClusterViewModel::access),
+            RequestsTool.feature(
+                    ClusterViewModel::access,
+                    of -> of.members().clusterProperty().get()),
             new Feature<>(SearchTool.COMMANDS, (_, _) -> Optional.empty()),
             MemberPaletteTool.feature(ClusterViewModel::members),
             OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health),

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
@@ -42,6 +43,10 @@ public final class JournaledKeys extends ForwardingReads {
 
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
+
+    /** The first key that a v3 request writes, in its path followed by its body. */
+    private static final Pattern WRITTEN_KEY = Pattern.compile(
+            "(put|delete_?range)(?:\":)?\\{\"key\":\"((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)\"");
 
     /** The default of etcd's {@code --max-txn-ops}. A larger group could not be undone in one transaction. */
     private static final int MAX_GROUP_SIZE = 128;
@@ -167,6 +172,14 @@ public final class JournaledKeys extends ForwardingReads {
             if (isUnknown && RawWrites.isV2Write(request)) {
                 recordRequest(
                         List.of(Change.unknown(RawWrites.type(request), RawWrites.key(request), clock.instant())));
+            } else if (isUnknown) {
+                Matcher key =
+                        WRITTEN_KEY.matcher(request.path() + request.bodyText().orElse(""));
+                if (key.find()) {
+                    EventType type = key.group(1).equals("put") ? EventType.PUT : EventType.DELETE;
+                    recordRequest(
+                            List.of(Change.unknown(type, new Key(Bytes.ofBase64(key.group(2))), clock.instant())));
+                }
             }
             throw failure;
         }
@@ -191,7 +204,7 @@ public final class JournaledKeys extends ForwardingReads {
      * Whether a v3 request changed any key. A transaction that writes nothing still reports a revision, but that
      * revision belongs to an unrelated change.
      */
-    private static boolean isWrittenByV3(RawRequest request, RawReply reply) {
+    public static boolean isWrittenByV3(RawRequest request, RawReply reply) {
         return reply.isSuccess()
                 && request.path().startsWith("/v3/kv/")
                 && (request.path().endsWith("/put")
@@ -221,7 +234,7 @@ public final class JournaledKeys extends ForwardingReads {
                 && changes.stream().anyMatch(change -> change.after().isPresent());
         String subject = display(changes.getFirst().key()) + (changes.size() > 1 ? ", \u2026" : "");
         record(
-                journalHolder.nextNumber(),
+                target.map(Target::number).orElseGet(journalHolder::nextNumber),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
                 items(changes, isAtomic ? journalHolder.nextGroups(1) : Item.NO_GROUP));
     }

@@ -8,7 +8,9 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,6 +62,7 @@ public final class CtlV3 {
     private final Map<String, String> environment;
     private final Predicate<String> isCalled;
     private final CommandLine line;
+    private Optional<Function<V3Arguments, V3Connection>> connection = Optional.empty();
 
     /** Only the commands whose name passes {@code isCalled} get their options, which take time to build. */
     private CtlV3(String commandName, Console console, Map<String, String> environment, Predicate<String> isCalled) {
@@ -85,6 +88,17 @@ public final class CtlV3 {
     public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
         return new CtlV3(name, console, environment, arguments::contains)
                 .line.execute(arguments.toArray(String[]::new));
+    }
+
+    static int runOn(
+            Function<V3Arguments, V3Connection> connection,
+            Console console,
+            Map<String, String> environment,
+            List<String> arguments) {
+        CtlV3 ctl = new CtlV3("etcdctl", console, environment, arguments::contains);
+        ctl.connection = Optional.of(connection);
+        ctl.line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        return ctl.line.execute(arguments.toArray(String[]::new));
     }
 
     /** Parses a nested command, such as one line of a transaction. */
@@ -318,14 +332,17 @@ public final class CtlV3 {
             command.commandSpec().commandLine().usage(console.out());
             return 0;
         }
-        try (V3Session session = new V3Session(console, new V3Arguments(command, parsed, environment))) {
+        V3Arguments arguments = new V3Arguments(command, parsed, environment);
+        try (V3Session session = new V3Session(console, arguments, connection.map(open -> open.apply(arguments)))) {
             action.run(session);
             return 0;
         } catch (V3CommandException e) {
             return fail(e.status(), String.valueOf(e.getMessage()));
         } catch (EtcdException e) {
             int status = fail(V3CommandException.FAILED, V3Session.problem(e));
-            if (e instanceof UnavailableException && !isClusterNamed(parsed, command)) {
+            if (e instanceof UnavailableException
+                    && connection.isEmpty()
+                    && arguments.text(V3Flag.ENDPOINTS).equals(V3Flag.ENDPOINTS.defaultValue())) {
                 console.err().println(NO_CLUSTER);
             }
             return status;
@@ -334,12 +351,6 @@ public final class CtlV3 {
         } catch (InterruptedException _) {
             return INTERRUPTED;
         }
-    }
-
-    private boolean isClusterNamed(ParseResult before, ParseResult command) {
-        return !new V3Arguments(command, before, environment)
-                .text(V3Flag.ENDPOINTS)
-                .equals(V3Flag.ENDPOINTS.defaultValue());
     }
 
     private int fail(int status, String problem) {

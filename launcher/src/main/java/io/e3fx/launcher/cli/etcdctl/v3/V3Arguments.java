@@ -59,10 +59,13 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
 
     /** Returns the flag's value from the command line, else from the environment, else its default. */
     String text(V3Flag flag) {
+        return given(flag).orElse(flag.defaultValue());
+    }
+
+    Optional<String> given(V3Flag flag) {
         return typed(flag)
                 .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
-                        .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()))
-                .orElse(flag.defaultValue());
+                        .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()));
     }
 
     private Optional<String> typed(V3Flag flag) {

@@ -174,6 +174,9 @@ final class V3MemberCommands {
 
     /** The given endpoints, or the client URLs of all members. */
     static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        if (session.embedding().isPresent()) {
+            return session.embedding().get().endpoints(session.arguments().is(V3Flag.CLUSTER));
+        }
         if (!session.arguments().is(V3Flag.CLUSTER)) {
             return session.endpoints();
         }

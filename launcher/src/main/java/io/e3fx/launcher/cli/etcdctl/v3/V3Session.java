@@ -35,12 +35,19 @@ final class V3Session implements AutoCloseable {
     private final Console console;
     private final V3Arguments arguments;
     private final V3Output output;
+    private final Optional<V3Connection> embedding;
     private @Nullable V3Client client;
 
-    V3Session(Console console, V3Arguments arguments) throws V3CommandException {
+    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embedding) throws V3CommandException {
+        this.embedding = embedding;
         this.console = console;
         this.arguments = arguments;
         this.output = V3Output.of(console, arguments.text(V3Flag.WRITE_OUT));
+    }
+
+    /** The connection to use instead of the one that the flags describe. */
+    Optional<V3Connection> embedding() {
+        return embedding;
     }
 
     Console console() {
@@ -58,18 +65,24 @@ final class V3Session implements AutoCloseable {
     /** Calls the first member that responds. */
     <A extends Message> A send(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().call(method, request.build()).value();
+        return embedding.isPresent()
+                ? embedding.get().send(Optional.empty(), method, request.build())
+                : calls().call(method, request.build()).value();
     }
 
     /** Calls one member. */
     <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().via(parse(endpoint)).call(method, request.build()).value();
+        return embedding.isPresent()
+                ? embedding.get().send(Optional.of(endpoint), method, request.build())
+                : calls().via(parse(endpoint)).call(method, request.build()).value();
     }
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().stream(method, request.build());
+        return embedding.isPresent()
+                ? embedding.get().open(method, request.build())
+                : calls().stream(method, request.build());
     }
 
     /** Returns the endpoints exactly as the user entered them. */

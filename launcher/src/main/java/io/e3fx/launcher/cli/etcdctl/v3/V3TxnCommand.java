@@ -54,6 +54,9 @@ final class V3TxnCommand {
         for (String line : part("failure requests (get, put, del):", in, session)) {
             request.addFailure(operation(line));
         }
+        if (session.embedding().isPresent() && !in.lines().allMatch(String::isBlank)) {
+            throw bad("unexpected text after the failure requests");
+        }
         KeyOutput.of(session).transaction(session.send(V3Method.TXN, request));
     }
 
@@ -66,10 +69,10 @@ final class V3TxnCommand {
         List<String> lines = new ArrayList<>();
         while (true) {
             String line = in.readLine();
-            if (line == null) {
+            if (line == null && session.embedding().isEmpty()) {
                 throw bad("EOF");
             }
-            if (line.isBlank()) {
+            if (line == null || line.isBlank()) {
                 return lines;
             }
             lines.add(line.strip());

@@ -1,0 +1,158 @@
+package io.e3fx.app.session.requests;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.v3.range.RangeReader;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.LeaseRevokeRequest;
+import io.e3fx.messages.LeaseTimeToLiveRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The calls for typed etcdctl commands, with the bounds that protect the cluster. All of them block. Thread-safe. */
+public record CommandCalls(V3Calls calls) {
+
+    public static final int MAX_KEYS = 1000;
+
+    /** The most keys in a range that etcd has to load completely: to sort it, or to return previous values. */
+    public static final int MAX_LOADED_KEYS = 10_000;
+
+    public static final int MAX_COMPLETIONS = 16;
+    private static final long MAX_RANGE_BYTES = 16 << 20;
+
+    /** The operations in both branches of a transaction, or else the request itself. */
+    public static List<Message> operations(Message request) {
+        return request instanceof TxnRequest txn
+                ? Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .map(one ->
+                                (Message) one.getAllFields().values().iterator().next())
+                        .toList()
+                : List.of(request);
+    }
+
+    /** Whether the operation can delete more than one key. */
+    public static boolean isBulk(Message operation) {
+        return operation instanceof LeaseRevokeRequest
+                || (operation instanceof DeleteRangeRequest delete
+                        && !delete.getRangeEnd().isEmpty());
+    }
+
+    /** The most keys that the request would delete now. */
+    public long countDeleted(Message request) throws EtcdException, InterruptedException {
+        if (request instanceof LeaseRevokeRequest revoke) {
+            var keys = LeaseTimeToLiveRequest.newBuilder().setID(revoke.getID()).setKeys(true);
+            return calls.call(V3Method.TIME_TO_LIVE, keys.build()).value().getKeysCount();
+        }
+        long count = 0;
+        for (Message operation : operations(request)) {
+            if (operation instanceof DeleteRangeRequest delete) {
+                count += count(RangeRequest.newBuilder().setKey(delete.getKey()).setRangeEnd(delete.getRangeEnd()));
+            }
+        }
+        return count;
+    }
+
+    /**
+     * Sends a request, with each read limited to {@link #MAX_KEYS}.
+     *
+     * @throws TooLargeException without sending it, if etcd would load more than {@link #MAX_LOADED_KEYS}
+     */
+    public <A extends Message> Reply<A> send(V3Method<A> method, Message request)
+            throws EtcdException, InterruptedException {
+        for (Message operation : operations(request)) {
+            if (operation instanceof DeleteRangeRequest delete && delete.getPrevKv()) {
+                requireLoadable(countDeleted(delete));
+            }
+        }
+        Message.Builder bounded = request.toBuilder();
+        if (bounded instanceof RangeRequest.Builder range) {
+            limit(range);
+            return calls.withMaxReplyBytes(MAX_RANGE_BYTES).call(method, range.build());
+        }
+        if (bounded instanceof TxnRequest.Builder txn) {
+            limit(txn.getSuccessBuilderList());
+            limit(txn.getFailureBuilderList());
+        }
+        return calls.call(method, bounded.build());
+    }
+
+    private void limit(List<RequestOp.Builder> branch) throws EtcdException, InterruptedException {
+        for (RequestOp.Builder operation : branch) {
+            if (operation.hasRequestRange()) {
+                limit(operation.getRequestRangeBuilder());
+            }
+        }
+    }
+
+    private void limit(RangeRequest.Builder range) throws EtcdException, InterruptedException {
+        if (range.getSortTarget() != RangeRequest.SortTarget.KEY
+                && range.getSortOrder() == RangeRequest.SortOrder.NONE) {
+            // Without an order, etcd applies the limit before it sorts.
+            range.setSortOrder(RangeRequest.SortOrder.ASCEND);
+        }
+        if (range.getSortOrder() != RangeRequest.SortOrder.NONE) {
+            requireLoadable(count(range.clone()));
+        }
+        if (!range.getRangeEnd().isEmpty() && (range.getLimit() <= 0 || range.getLimit() > MAX_KEYS)) {
+            range.setLimit(MAX_KEYS);
+        }
+    }
+
+    /** Whether {@link #MAX_KEYS} has cut a range in this response. */
+    public static boolean isCut(Message response) {
+        return response instanceof TxnResponse txn
+                ? txn.getResponsesList().stream().anyMatch(one -> isCut(one.getResponseRange()))
+                : response instanceof RangeResponse range && range.getMore() && range.getKvsCount() == MAX_KEYS;
+    }
+
+    private long count(RangeRequest.Builder range) throws EtcdException, InterruptedException {
+        return calls.call(V3Method.RANGE, range.setCountOnly(true).build())
+                .value()
+                .getCount();
+    }
+
+    private static void requireLoadable(long count) throws TooLargeException {
+        if (count > MAX_LOADED_KEYS) {
+            throw new TooLargeException(Math.toIntExact(count));
+        }
+    }
+
+    /** The first {@link #MAX_COMPLETIONS} readable keys with this prefix, each cut after its next separator. */
+    public List<Bytes> complete(Bytes prefix) throws EtcdException, InterruptedException {
+        Set<Bytes> names = new LinkedHashSet<>();
+        for (ByteRange readable : calls.readableOf(ByteRange.below(Pairs.bytes(prefix)))) {
+            ByteString from = readable.from();
+            for (boolean hasMore = true; hasMore && readable.has(from) && names.size() < MAX_COMPLETIONS; ) {
+                var request = RangeReader.request(readable.startingAt(from)).setKeysOnly(true);
+                RangeResponse page = new RangeReader(calls, 0).read(request.setLimit(MAX_COMPLETIONS));
+                for (KeyValue pair : page.getKvsList()) {
+                    Bytes key = Pairs.bytes(pair.getKey());
+                    int end = key.indexOf(calls.separator(), prefix.size()) + 1;
+                    Bytes name = end == 0 ? key : key.slice(0, end);
+                    names.add(name);
+                    from = end == 0
+                            ? ByteRange.after(pair.getKey())
+                            : ByteRange.below(Pairs.bytes(name)).end();
+                }
+                hasMore = page.getMore();
+            }
+        }
+        return names.stream().limit(MAX_COMPLETIONS).toList();
+    }
+}

@@ -1,0 +1,104 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.Message;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.launcher.cli.terminal.Console;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** An etcdctl command that runs on its caller's connection. It reads no files and opens no connection of its own. */
+public record EmbeddedCommand(List<String> words, Map<String, String> environment, String input) {
+
+    /** The result of a dry run. */
+    public sealed interface Preview {}
+
+    /** A command that sends nothing, with its help or error message. */
+    public record Printed(String text) implements Preview {}
+
+    /**
+     * A valid command, with its first request.
+     *
+     * @param name such as {@code lease revoke}
+     * @param endpoints as the command names them; empty if it does not
+     * @param hasLogin whether it names a user or certificates
+     */
+    public record Planned(
+            String name,
+
+            V3Method<?> method,
+            Message request,
+            String endpoints,
+            boolean hasLogin,
+            boolean hasPassword,
+            boolean hasUnreadInput)
+            implements Preview {}
+
+    /** Runs the command up to its first request. Does not block. */
+    public Preview preview() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayInputStream in = in();
+        List<Planned> planned = new ArrayList<>();
+        run(arguments -> new DryRun(arguments, in, planned), in, out);
+        return planned.isEmpty()
+                ? new Printed(out.toString(StandardCharsets.UTF_8).strip())
+                : planned.getFirst();
+    }
+
+    /** Returns the exit status. A watch runs until the thread is interrupted or the output fails. */
+    public int run(V3Connection connection, OutputStream out) {
+        return run(_ -> connection, in(), out);
+    }
+
+    private int run(Function<V3Arguments, V3Connection> connection, ByteArrayInputStream in, OutputStream out) {
+        PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8);
+        return CtlV3.runOn(connection, new Console(in, printer, printer), environment, words);
+    }
+
+    private ByteArrayInputStream in() {
+        return new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private record DryRun(V3Arguments arguments, ByteArrayInputStream in, List<Planned> planned)
+            implements V3Connection {
+        @Override
+        public List<String> endpoints(boolean isCluster) {
+            return List.of("");
+        }
+
+        @Override
+        public <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+                throws InterruptedException {
+            throw stop(method, request);
+        }
+
+        @Override
+        public <A extends Message> V3Stream<A> open(V3Method<A> method, Message request) throws InterruptedException {
+            throw stop(method, request);
+        }
+
+        private InterruptedException stop(V3Method<?> method, Message request) {
+            planned.add(new Planned(
+                    arguments.parsed().commandSpec().qualifiedName().replace("e3fx etcdctl ", ""),
+                    method,
+                    request,
+                    arguments.given(V3Flag.ENDPOINTS).orElse(""),
+                    has(V3Flag.USER) || has(V3Flag.CERT) || has(V3Flag.CACERT),
+                    has(V3Flag.PASSWORD) || arguments.text(V3Flag.USER).contains(":"),
+                    in.available() > 0));
+            return new InterruptedException();
+        }
+
+        private boolean has(V3Flag flag) {
+            return arguments.given(flag).isPresent();
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.Message;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.rpc.V3Stream;
+import java.util.List;
+import java.util.Optional;
+
+/** The connection of an {@link EmbeddedCommand}, which replaces the command's own connection flags. */
+public interface V3Connection {
+
+    /** The configured endpoints, or one for each member. */
+    List<String> endpoints(boolean isCluster);
+
+    /** Calls one of the {@link #endpoints}, or any member if none is given. */
+    <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+            throws EtcdException, InterruptedException;
+
+    <A extends Message> V3Stream<A> open(V3Method<A> method, Message request)
+            throws EtcdException, InterruptedException;
+}

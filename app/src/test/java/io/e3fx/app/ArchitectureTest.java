@@ -36,6 +36,7 @@ class ArchitectureTest {
                 shell.workspace ui ui.value
             cluster.activity: keys.tree page session.. ui
             cluster.auth: page session.. ui
+            cluster.clients: cluster.members page session.. ui
             cluster.health: cluster.maintenance cluster.members format keys.tree page session.. ui
             cluster.leases: keys.tree page session.. ui
             cluster.maintenance: cluster.members page session.. ui
@@ -79,7 +80,7 @@ class ArchitectureTest {
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
-                cluster.activity local.experiments local.logs page session.. shell.settings ssh ui ui.value
+                cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui ui.value
             ssh:
             ui: session.connection
             ui.diff: format format.kubernetes ui ui.text

@@ -53,7 +53,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule clientPackagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.client", """
             .: transport
-            admin: . http transport
+            admin: . http kv transport
             auth: .
             cluster: . auth kv maintenance transport tree
             connect: . cluster transport v2 v3

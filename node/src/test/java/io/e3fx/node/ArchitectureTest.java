@@ -104,7 +104,7 @@ class ArchitectureTest {
     static final ArchRule v2ApiUsesItsValuesOnly = onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats");
 
     @ArchTest
-    static final ArchRule v3ApiUsesItsValuesOnly = onlyUses("api.v3", "api.http", "machine", "v3", "cluster");
+    static final ArchRule v3ApiUsesItsValuesOnly = onlyUses("api.v3", "api.http", "machine", "v3", "cluster", "stats");
 
     @ArchTest
     static final ArchRule administrationUsesNoOtherApi =

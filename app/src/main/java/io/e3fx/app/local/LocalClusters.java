@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -213,6 +214,22 @@ public final class LocalClusters implements AutoCloseable {
         try (ExecutorService ending = background.scheduler().executor("cluster-stop")) {
             opened.forEach(control -> ending.execute(control::close));
         }
+    }
+
+    /** Reads which members are running. Blocks; thread-safe. */
+    public List<MemberLayout> runningMembers() {
+        List<MemberLayout> running = new ArrayList<>();
+        for (Known cluster : all(home)) {
+            try {
+                new KnownCluster(cluster.folder())
+                        .readStatus().members().stream()
+                                .filter(seen -> seen.state().processId().isPresent())
+                                .forEach(seen -> running.add(seen.member()));
+            } catch (ClusterException _) {
+                // A corrupt cluster has no known members.
+            }
+        }
+        return running;
     }
 
     private static List<Known> all(ClusterHome home) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;
 import java.util.Optional;
 import javafx.stage.Window;
@@ -34,6 +35,11 @@ public interface PageHost {
 
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();
+
+    /** The running members of this user's local clusters, whichever process owns them. Blocks; thread-safe. */
+    default List<MemberLayout> localMembers() {
+        return List.of();
+    }
 
     /** The title of the cluster's tab. */
     String title(ShownCluster cluster);

@@ -31,6 +31,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -267,6 +268,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         settingsStore.rememberKeyspace(pages.access());
         focusPage();
         return pages.shown();
+    }
+
+    @Override
+    public List<MemberLayout> localMembers() {
+        return clusters.runningMembers();
     }
 
     @Override

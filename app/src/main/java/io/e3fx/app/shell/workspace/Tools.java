@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.activity.ActivityTool;
 import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.cluster.clients.ClientsTool;
 import io.e3fx.app.cluster.health.MemberComparisonTool;
 import io.e3fx.app.cluster.health.OverviewTool;
 import io.e3fx.app.cluster.leases.LeasesTool;
@@ -35,6 +36,7 @@ public final class Tools {
             MemberPaletteTool.feature(ClusterViewModel::members),
             OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health),
             TimelineTool.feature(ClusterViewModel::timeline),
+            ClientsTool.feature(ClusterViewModel::members),
             ExperimentsTool.feature(ClusterViewModel::experiments, ClusterViewModel::timeline),
             MemberComparisonTool.feature(ClusterViewModel::members),
             LogsTool.feature(ClusterViewModel::members),

@@ -38,7 +38,16 @@ public final class AdminClient implements AutoCloseable {
      * @param token the content of the member's {@code admin-token} file, which changes with each start
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
-        this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
+        this(member, new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token)));
+    }
+
+    /** Creates a client that authenticates with the user and password in {@code options}. */
+    public AdminClient(Endpoint member, ClientOptions options) {
+        this(member, new Transport(options));
+    }
+
+    private AdminClient(Endpoint member, Transport transport) {
+        this.transport = transport;
         this.failover = new Failover(List.of(member), transport, (_, response) -> response.error());
     }
 
@@ -92,6 +101,15 @@ public final class AdminClient implements AutoCloseable {
                 Request.get(PATH + "quota"),
                 json -> new SpaceQuota(
                         json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
+    }
+
+    /** Returns what this member has recorded about its clients, labelled with its name. Needs no quorum. */
+    public List<ClientReport> clients(String name) throws EtcdException, InterruptedException {
+        return execute(
+                Request.get(PATH + "clients"),
+                json -> json.objects("clients").stream()
+                        .map(client -> ClientReport.of(name, client))
+                        .toList());
     }
 
     /**

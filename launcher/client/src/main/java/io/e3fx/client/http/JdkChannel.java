@@ -129,6 +129,7 @@ final class JdkChannel implements HttpChannel {
         Endpoint endpoint = message.endpoint();
         HttpRequest.Builder builder = HttpRequest.newBuilder(
                         URI.create(Transport.reachable(endpoint, options) + message.target()))
+                .header("User-Agent", "e3fx")
                 .method(
                         message.method(),
                         message.body()

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,6 +83,7 @@ public final class AdminEndpoint implements Api {
             case "/raft" -> exchange.only("GET", this::details);
             case "/auth" -> exchange.only("GET", this::auth);
             case "/quota" -> exchange.only("GET", this::quota);
+            case "/clients" -> exchange.only("GET", this::clients);
             case "/leader" -> exchange.only("POST", this::makeLeader);
             case "/barrier" -> exchange.only("POST", this::barrier);
             case "/faults" -> faults.faults(exchange);
@@ -203,6 +205,11 @@ public final class AdminEndpoint implements Api {
                 .with("voters", byIsLearner.getOrDefault(false, List.of()))
                 .with("learners", byIsLearner.getOrDefault(true, List.of()));
         exchange.respondJson(200, json);
+    }
+
+    private void clients(ServerExchange exchange) {
+        LongPredicate leaseExists = state().v3().leases().byId()::containsKey;
+        exchange.onPool(() -> exchange.respondJson(200, member.stats().clients().report(leaseExists)));
     }
 
     private State state() {

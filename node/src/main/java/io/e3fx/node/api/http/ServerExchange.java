@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.connection.ClientCertificate;
+import io.e3fx.node.stats.ClientStats;
+import io.e3fx.node.stats.RecordedCall;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +66,22 @@ public final class ServerExchange {
     /** Returns the user named by the client certificate, if {@code --client-cert-auth} is set. */
     public Optional<String> certifiedUser() {
         return ClientCertificate.userName(request);
+    }
+
+    public static ClientStats.Origin origin(Request request) {
+        return ClientStats.Origin.of(
+                request.getConnectionMetaData().getRemoteSocketAddress(),
+                request.getHeaders().get(HttpHeader.USER_AGENT));
+    }
+
+    /** Attributes this request to its client. */
+    public void recordIn(ClientStats clients, String method) {
+        callback.record(clients.begin(origin(request), method));
+    }
+
+    /** The record of this request; empty without {@link #recordIn}. */
+    public Optional<RecordedCall> recorded() {
+        return callback.recorded();
     }
 
     /** Reads the body and runs the matching handler once it has been received or discarded. */

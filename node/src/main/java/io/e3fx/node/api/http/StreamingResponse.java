@@ -36,6 +36,10 @@ public final class StreamingResponse {
     /** Sends the headers and starts streaming. */
     public void begin(ContentType contentType, Source pieces) {
         source = pieces;
+        exchange.recorded().ifPresent(call -> {
+            call.watchOpened(0);
+            call.flush("");
+        });
         Request request = exchange.request();
         exchange.headers().add(contentType.field());
         request.addIdleTimeoutListener(_ -> false);
@@ -79,6 +83,7 @@ public final class StreamingResponse {
                 return Action.IDLE;
             }
             finished = next.get().isLast();
+            exchange.callback().streamed(next.get().bytes().remaining());
             exchange.response().write(finished, next.get().bytes(), this);
             return Action.SCHEDULED;
         }

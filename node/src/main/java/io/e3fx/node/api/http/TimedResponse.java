@@ -1,9 +1,12 @@
 package io.e3fx.node.api.http;
 
 import io.e3fx.node.stats.HttpMetrics;
+import io.e3fx.node.stats.RecordedCall;
+import java.util.Optional;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records a request and its latency when the response is complete. Requests whose client disconnected are not recorded.
@@ -14,6 +17,8 @@ public final class TimedResponse extends Callback.Nested {
     private final Request request;
     private final Response response;
     private volatile boolean isExcluded;
+    private volatile @Nullable RecordedCall recorded;
+    private long recordedBytes;
 
     public TimedResponse(
             HttpMetrics metrics, HttpMetrics.Endpoint endpoint, Request request, Response response, Callback callback) {
@@ -38,6 +43,42 @@ public final class TimedResponse extends Callback.Nested {
                     response.getStatus(),
                     System.nanoTime() - request.getHeadersNanoTime());
         }
+        endRecord(response.getStatus() >= 400 ? "HTTP " + response.getStatus() : "");
         super.succeeded();
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        endRecord(isExcluded ? "" : "Canceled");
+        super.failed(cause);
+    }
+
+    void record(RecordedCall call) {
+        call.count(1, 0, 0);
+        recorded = call;
+    }
+
+    Optional<RecordedCall> recorded() {
+        return Optional.ofNullable(recorded);
+    }
+
+    /** Records a piece of a streaming response before the response ends. */
+    void streamed(int bytes) {
+        RecordedCall call = recorded;
+        if (call != null) {
+            recordedBytes += bytes;
+            call.count(0, 0, bytes);
+            call.flush("");
+        }
+    }
+
+    private void endRecord(String error) {
+        RecordedCall call = recorded;
+        if (call != null) {
+            recorded = null;
+            long sentBytes = Response.getContentBytesWritten(response) - recordedBytes;
+            call.count(0, Math.max(0, Request.getContentBytesRead(request)), Math.max(0, sentBytes));
+            call.end(error, isExcluded);
+        }
     }
 }

@@ -116,8 +116,9 @@ final class AccessControl {
         switch (BasicCredentials.of(exchange)) {
             case BasicCredentials.None() -> {
                 // A caller whose certificate matches no user is a guest.
-                boolean allowed = exchange.certifiedUser()
-                        .flatMap(auth::user)
+                Optional<V2User> certified = exchange.certifiedUser().flatMap(auth::user);
+                certified.ifPresent(user -> authenticated(exchange, user));
+                boolean allowed = certified
                         .map(user -> allows(auth, user, requirement))
                         .orElseGet(() -> allowsGuest(auth, requirement));
                 finish(exchange, requirement, allowed, granted);
@@ -128,6 +129,7 @@ final class AccessControl {
                 if (user.isEmpty()) {
                     deny(exchange, requirement);
                 } else if (passwords.isVerified(auth, user.get(), basic.password())) {
+                    authenticated(exchange, user.get());
                     finish(exchange, requirement, allows(auth, user.get(), requirement), granted);
                 } else {
                     check(exchange, requirement, new Claim(auth, user.get(), basic.password()), granted);
@@ -143,8 +145,12 @@ final class AccessControl {
     private void check(ServerExchange exchange, Requirement requirement, Claim claim, Runnable granted) {
         exchange.whenDone(
                 passwords.check(claim.auth(), claim.user(), claim.password()),
-                isCorrect ->
-                        finish(exchange, requirement, isCorrect && stillAllows(claim.user(), requirement), granted),
+                isCorrect -> {
+                    if (isCorrect) {
+                        authenticated(exchange, claim.user());
+                    }
+                    finish(exchange, requirement, isCorrect && stillAllows(claim.user(), requirement), granted);
+                },
                 failure -> respondFailure(exchange, failure));
     }
 
@@ -170,6 +176,10 @@ final class AccessControl {
             case Requirement.KeyAccess(AccessRequest access) -> auth.allowsGuest(access);
             case Requirement.RootRole() -> false;
         };
+    }
+
+    private static void authenticated(ServerExchange exchange, V2User user) {
+        exchange.recorded().ifPresent(call -> call.authenticated(user.name()));
     }
 
     private static void finish(ServerExchange exchange, Requirement requirement, boolean allowed, Runnable granted) {

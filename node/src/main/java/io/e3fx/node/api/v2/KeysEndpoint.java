@@ -1,5 +1,7 @@
 package io.e3fx.node.api.v2;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.RequestTarget;
 import io.e3fx.node.api.http.ServerExchange;
@@ -7,6 +9,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.stats.ReadCounts;
+import io.e3fx.node.stats.RecordedKeys;
 import io.e3fx.node.v2.AccessRequest;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
@@ -74,6 +77,17 @@ final class KeysEndpoint {
             ErrorResponse.send(exchange, e.error());
             return;
         }
+        String name = switch (exchange.method()) {
+            case "PUT" -> "v2 PUT";
+            case "POST" -> "v2 POST";
+            case "DELETE" -> "v2 DELETE";
+            default -> parameters.isWait() && !parameters.isQuorum() ? "v2 watch" : "v2 GET";
+        };
+        describe(
+                exchange,
+                name,
+                parameters.isRecursive()
+                        && (parameters.isWait() || exchange.method().equals("DELETE")));
         if (context.access().isOpen()) {
             serve(exchange, parameters);
         } else {
@@ -108,6 +122,19 @@ final class KeysEndpoint {
         return KeyPath.parse(target.bytesAfter(PREFIX));
     }
 
+    /** Records the key, or a directory as a prefix. The query is never recorded, because it may contain a value. */
+    private static void describe(ServerExchange exchange, String method, boolean isDirectory) {
+        exchange.recorded()
+                .ifPresent(call -> call.describe(method, () -> {
+                    String path = exchange.target().path().substring(PREFIX.length());
+                    String name = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+                    return RecordedKeys.of(
+                            ISO_8859_1.encode(isDirectory ? name + "/" : path),
+                            ISO_8859_1.encode(isDirectory ? name + "0" : ""),
+                            false);
+                }));
+    }
+
     private void addClusterId(ServerExchange exchange) {
         V2Headers.addClusterId(exchange, context.clusterId());
     }
@@ -133,6 +160,9 @@ final class KeysEndpoint {
             }
             case Lookup.Found(TreeNode node) -> {
                 reads.found(depth(parameters));
+                if (!(node instanceof TreeNode.File)) {
+                    describe(exchange, "v2 GET (list)", true);
+                }
                 V2Headers.addState(exchange, applied.state().v2().store().etcdIndex(), applied);
                 KeyListing listing = new KeyListing(
                         key, node, parameters.isRecursive(), context.clock().instant());

@@ -5,6 +5,7 @@ import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.MembershipChanges;
+import io.e3fx.node.stats.ClientStats;
 import io.e3fx.node.stats.HttpMetrics;
 import java.util.function.Predicate;
 
@@ -19,6 +20,7 @@ public final class V2Api implements Api {
     private final MembersEndpoint members;
     private final AuthEndpoint auth;
     private final StatsEndpoints stats;
+    private final ClientStats clients;
 
     /** The value of {@code --enable-v2}. */
     public enum Availability {
@@ -42,6 +44,7 @@ public final class V2Api implements Api {
             Predicate<ServerExchange> hasAdminToken) {
         this.availability = availability;
         readiness = member.readiness();
+        clients = member.stats().clients();
         Passwords passwords = new Passwords(limits.passwords(), member.passwordThreads());
         access = new AccessControl(member.consensus(), passwords);
         EndpointContext context = new EndpointContext(member.consensus(), access, member.clock(), limits);
@@ -75,6 +78,15 @@ public final class V2Api implements Api {
 
     @Override
     public void handle(ServerExchange exchange) {
+        exchange.recordIn(
+                clients,
+                switch (group(exchange.target().path())) {
+                    case KEYS -> "v2 keys";
+                    case STATS -> "v2 stats";
+                    case AUTH -> "v2 auth";
+                    case MEMBERS -> "v2 members";
+                    default -> "v2 other";
+                });
         switch (availability) {
             case OFF -> exchange.respondNotFound();
             case SERVED -> {

@@ -18,11 +18,15 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
             return Optional.of(new Caller.Anonymous());
         }
         Optional<String> token = token(call);
-        return token.isPresent()
+        Optional<Caller> caller = token.isPresent()
                 ? holder(token.get(), auth)
                 : Optional.of(call.certifiedUser()
                         .<Caller>map(name -> new Caller.User(name, auth.revision()))
                         .orElseGet(Caller.Anonymous::new));
+        if (caller.orElse(null) instanceof Caller.User user) {
+            call.authenticated(user.name());
+        }
+        return caller;
     }
 
     private Optional<Caller> holder(String token, AuthStore auth) {

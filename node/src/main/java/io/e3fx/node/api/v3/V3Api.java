@@ -53,7 +53,9 @@ public final class V3Api {
         methods.addAll(new ElectionService(waiting).methods());
         LearnerRestriction learner = new LearnerRestriction(member);
         return methods.stream()
-                .<Rpc<?, ?>>map(method -> learner.enforcedOn(leader.enforcedOn(method)))
+                .<Rpc<?, ?>>map(method -> RecordedStream.on(
+                        learner.enforcedOn(leader.enforcedOn(method)),
+                        member.stats().clients()))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http.rpc;
 
+import io.e3fx.node.stats.ClientStats;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -30,4 +31,11 @@ public interface Call {
      * thread.
      */
     void wakeUp();
+
+    default ClientStats.Origin origin() {
+        return ClientStats.Origin.UNKNOWN;
+    }
+
+    /** Reports the user whose credentials have been verified. */
+    default void authenticated(String user) {}
 }

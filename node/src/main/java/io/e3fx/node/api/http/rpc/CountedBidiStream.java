@@ -44,6 +44,7 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     @Override
     public void sending(int bytes) {
         calls.sent(bytes);
+        delegate.sending(bytes);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
+import io.e3fx.node.stats.ClientStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,11 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     @Override
     public Optional<String> certifiedUser() {
         return wire.certifiedUser();
+    }
+
+    @Override
+    public ClientStats.Origin origin() {
+        return ServerExchange.origin(request);
     }
 
     @Override

@@ -126,7 +126,10 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
 
     private boolean respond() {
         switch (stream.next()) {
-            case ResponseStream.Next.Response(R message) -> responses.accept(eager(message));
+            case ResponseStream.Next.Response(R message) -> {
+                stream.sending(message.getSerializedSize());
+                responses.accept(eager(message));
+            }
             case ResponseStream.Next.End(CallStatus status) -> end(status);
             case ResponseStream.Next.Nothing() -> {
                 return false;

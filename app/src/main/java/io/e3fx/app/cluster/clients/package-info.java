@@ -1,0 +1,5 @@
+/** The Clients page: who sends which requests to e3fx members. */
+@NullMarked
+package io.e3fx.app.cluster.clients;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.e3fx.node.stats;
+
+import io.e3fx.json.JsonObject;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** The activity of a member's clients, in bounded memory. Thread-safe; finding a known client takes no lock. */
+public final class ClientStats {
+    static final int MAX_CLIENTS = 128;
+    private static final int MAX_NAME_CHARS = 200;
+
+    /** Counts the clients beyond the limit. */
+    private static final Id OTHERS = new Id(new Origin(null, "(other clients)"), "");
+
+    /**
+     * Where a request comes from. It has no port, because one program may use many connections.
+     *
+     * @param address null for a Unix socket
+     */
+    public record Origin(@Nullable InetAddress address, String userAgent) {
+        public static final Origin UNKNOWN = new Origin(null, "");
+
+        public static Origin of(@Nullable SocketAddress remote, @Nullable String userAgent) {
+            return new Origin(
+                    remote instanceof InetSocketAddress socket ? socket.getAddress() : null,
+                    userAgent == null ? "" : truncated(userAgent));
+        }
+    }
+
+    private record Id(Origin origin, String user) {
+        JsonObject json() {
+            InetAddress address = origin.address();
+            return JsonObject.EMPTY
+                    .with("address", address == null ? "" : address.getHostAddress())
+                    .with("user", user)
+                    .with("userAgent", origin.userAgent());
+        }
+    }
+
+    private final Map<Id, ClientActivity> clients = new ConcurrentHashMap<>();
+    private final InstantSource clock;
+    private long sweptAtSecond;
+
+    ClientStats(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Starts to record a request or a stream. {@code method} must come from a fixed set of names. */
+    public RecordedCall begin(Origin origin, String method) {
+        return new RecordedCall(this, origin, method);
+    }
+
+    long second() {
+        return clock.millis() / 1000;
+    }
+
+    ClientActivity find(Origin origin, String user) {
+        Id id = new Id(origin, truncated(user));
+        ClientActivity known = clients.get(id);
+        return known == null ? admit(id) : known;
+    }
+
+    private synchronized ClientActivity admit(Id id) {
+        long second = second();
+        if (clients.size() >= MAX_CLIENTS && second != sweptAtSecond) {
+            sweptAtSecond = second;
+            clients.values().removeIf(client -> client.isIdle(second));
+        }
+        return clients.computeIfAbsent(clients.size() < MAX_CLIENTS ? id : OTHERS, _ -> new ClientActivity(second));
+    }
+
+    /** Returns the admin API's document (docs/administration.md). */
+    public JsonObject report(LongPredicate leaseExists) {
+        long second = second();
+        return JsonObject.EMPTY.with(
+                "clients",
+                clients.entrySet().stream()
+                        .map(client ->
+                                client.getKey().json().and(client.getValue().report(second, leaseExists)))
+                        .toList());
+    }
+
+    private static String truncated(String name) {
+        return name.length() > MAX_NAME_CHARS ? name.substring(0, MAX_NAME_CHARS) : name;
+    }
+}

@@ -7,6 +7,7 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.members.ClusterMembership;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -83,6 +84,10 @@ public interface KeyspaceSession extends AutoCloseable {
     }
 
     default Optional<ClusterLeases> leases() {
+        return Optional.empty();
+    }
+
+    default Optional<ClusterMembership> membership() {
         return Optional.empty();
     }
 

@@ -9,6 +9,7 @@ import io.e3fx.app.session.history.EtcdRevisions;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.members.ClusterMembership;
 import io.e3fx.app.session.members.EtcdWriteProbe;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.members.MemberPollLoop;
@@ -264,6 +265,13 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<KubernetesGuard.Sampler> sampler() {
         return client instanceof V3Client v3 ? Optional.of(bounds -> new ValueSample(v3, bounds)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<ClusterMembership> membership() {
+        return client instanceof V3Client actions && pollClient instanceof V3Client polls
+                ? Optional.of(new ClusterMembership(actions, polls, poll))
+                : Optional.empty();
     }
 
     @Override

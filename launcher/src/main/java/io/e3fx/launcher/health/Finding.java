@@ -91,6 +91,14 @@ public sealed interface Finding {
     /** These members were added and have never started. */
     record Unstarted(List<String> members, boolean areLearners) implements Finding {}
 
+    /** These learners are running, and have not been promoted. */
+    record Learners(List<String> members) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.INFO;
+        }
+    }
+
     /** These members respond, but are cut off from the leader. */
     record Isolated(List<String> members) implements Finding {}
 

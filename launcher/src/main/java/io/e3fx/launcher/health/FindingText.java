@@ -52,6 +52,7 @@ public record FindingText(String cause, Finding finding, String title, String re
                 words.of("enteredOnly", list(members), list(entered), list(advertised));
             case Finding.Unstarted(var members, boolean areLearners) ->
                 words.of(areLearners ? "unstartedLearner" : "unstarted", list(members));
+            case Finding.Learners(var members) -> words.of("learners", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));
             case Finding.Lagging(String member, long entries) -> words.of("lagging", member, entries);
             case Finding.FrequentElections(int count) ->

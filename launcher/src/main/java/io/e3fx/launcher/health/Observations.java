@@ -129,6 +129,11 @@ public record Observations(
                         about(
                                 unexplained(member -> member.observedState() == ObservedState.ISOLATED),
                                 Finding.Isolated::new),
+                        about(
+                                unexplained(member -> member.isLearner()
+                                        && (member.observedState().isConnected()
+                                                || member.route().report().isRunning())),
+                                Finding.Learners::new),
                         unstarted(false),
                         unstarted(true))
                 .flatMap(Function.identity());

@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.maintenance.MaintenanceView;
 import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.cluster.members.MembershipActions;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -13,6 +14,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.KnownCause;
@@ -45,7 +47,9 @@ public final class OverviewTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        MembersView table = new MembersView(page, members, member -> panes.follow(new Link.MemberLog(member)));
+        MembershipActions membership = new MembershipActions(page, members, commands);
+        MembersView table =
+                new MembersView(page, members, membership, member -> panes.follow(new Link.MemberLog(member)));
         Optional<MaintenanceView> maintenance = page.session()
                 .maintenance()
                 .map(operations ->
@@ -54,6 +58,12 @@ public final class OverviewTool implements Tool {
         FindingsView findings = new FindingsView("findings", text -> {
             if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {
                 return table.remedies(member, cause);
+            }
+            if (!changeable(text.finding()).isEmpty()) {
+                return List.of(membership.menu(() -> health.findingsProperty().get().stream()
+                        .filter(now -> now.cause().equals(text.cause()))
+                        .flatMap(now -> changeable(now.finding()).stream())
+                        .toList()));
             }
             return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
         });
@@ -74,6 +84,19 @@ public final class OverviewTool implements Tool {
                                         ? health.bannersProperty().get()
                                         : List.of()));
         page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
+    }
+
+    /** The members for which a membership change may be the remedy. */
+    private static List<String> changeable(Finding finding) {
+        return switch (finding) {
+            case Finding.Down down -> down.members();
+            case Finding.Unresponsive unresponsive -> unresponsive.members();
+            case Finding.Isolated isolated -> isolated.members();
+            case Finding.Unstarted unstarted -> unstarted.members();
+            case Finding.Learners learners -> learners.members();
+            case Finding.AlarmActive alarm when alarm.kind() == Alarm.Kind.CORRUPT -> alarm.members();
+            default -> List.of();
+        };
     }
 
     private Node reclaim(CommandTable commands) {

@@ -85,7 +85,7 @@ record MemberRow(
         return facts.map(MemberFacts::quotaBytes).orElse(OptionalLong.empty());
     }
 
-    private static String urls(List<URI> urls) {
+    static String urls(List<URI> urls) {
         return urls.isEmpty() ? NOTHING : urls.stream().map(URI::toString).collect(Collectors.joining(","));
     }
 }

@@ -39,7 +39,7 @@ public final class MembersView extends VBox {
     private final Label addDenial = Nodes.truncating(Nodes.label("", "remark"));
     private final Button stopAll;
 
-    public MembersView(Page page, MembersViewModel model, Consumer<String> showLog) {
+    public MembersView(Page page, MembersViewModel model, MembershipActions membership, Consumer<String> showLog) {
         this.page = page;
         this.model = model;
         ui = page.controls("members");
@@ -72,6 +72,7 @@ public final class MembersView extends VBox {
                                 "members-title",
                                 Nodes.rigid(Nodes.label(ui.text("title"), "section-title")),
                                 Nodes.spacer(),
+                                membership.buttons(table.selectedProperty().map(row -> row.map(MemberRow::member))),
                                 addDenial,
                                 Nodes.rigid(add),
                                 Nodes.rigid(stopAll)),

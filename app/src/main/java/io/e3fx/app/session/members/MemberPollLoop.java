@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +41,7 @@ public final class MemberPollLoop implements Runnable {
     private final Consumer<? super Map<Endpoint, ObservedState>> found;
     private final MemberPoller poller;
     private final MemberObserver observer;
+    private final Lock observing = new ReentrantLock();
     private boolean isPaused;
 
     /** Whether the credentials were rejected during the current poll. */
@@ -82,7 +85,7 @@ public final class MemberPollLoop implements Runnable {
                 // Members that require a login are not asked again until the user reconnects.
                 if (!wasDenied || !view.members().isEmpty() || !watch.isSuspended()) {
                     isDenied = false;
-                    view = poll();
+                    view = poll(false);
                 }
                 if (isDenied && !wasDenied) {
                     watch.closeStream();
@@ -117,12 +120,33 @@ public final class MemberPollLoop implements Runnable {
         return view.members().stream().map(ObservedMember::observedState).toList();
     }
 
-    private ObservedCluster poll() throws InterruptedException {
-        ObservedCluster view = observer.poll(executor, this::withIndexes, found);
-        if (view.failure().filter(EtcdException::needsLogin).isPresent()) {
-            isDenied = true;
+    /** Polls on the calling thread, without any cached state. */
+    ObservedCluster pollNow() throws InterruptedException {
+        ObservedCluster view = poll(true);
+        if (view.members().stream()
+                .noneMatch(member -> member.observedState() == ObservedState.UNREACHABLE
+                        && !member.route().report().isRunning())) {
+            return view;
         }
-        return view;
+        // The connections of an e3fx member show only in the difference between two readings.
+        access.scheduler().sleep(PeerConnections.MIN_INTERVAL);
+        return poll(false);
+    }
+
+    private ObservedCluster poll(boolean forgetsPeers) throws InterruptedException {
+        observing.lockInterruptibly();
+        try {
+            if (forgetsPeers) {
+                observer.forgetPeers();
+            }
+            ObservedCluster view = observer.poll(executor, this::withIndexes, found);
+            if (view.failure().filter(EtcdException::needsLogin).isPresent()) {
+                isDenied = true;
+            }
+            return view;
+        } finally {
+            observing.unlock();
+        }
     }
 
     /**

@@ -36,7 +36,7 @@ public final class MemberLocator {
     private static final int MAX_URLS_PER_MEMBER = 8;
 
     /** A gRPC proxy uses this ID in the member list, but its responses carry the ID of a backend member. */
-    private static final String PROXY_ID = "0";
+    public static final String PROXY_ID = "0";
 
     /**
      * The location of a member.

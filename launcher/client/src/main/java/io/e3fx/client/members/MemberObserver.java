@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads the member list and the state of each member. Used by one thread. */
+/** Reads the member list and the state of each member. Used by one thread at a time. */
 public final class MemberObserver {
 
     /** Limits the discovered endpoints, because each read may try all of them in turn. */
@@ -42,6 +42,11 @@ public final class MemberObserver {
         this.access = access;
         this.locator = new MemberLocator(access, poller.scheduler(), poller::poll, twins);
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
+    }
+
+    /** Makes the next poll read the peer connections again, which are otherwise up to ten seconds old. */
+    public void forgetPeers() {
+        silentMembers.forgetPeers();
     }
 
     /**

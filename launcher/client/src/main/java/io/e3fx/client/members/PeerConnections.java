@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class PeerConnections {
 
-    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
+    public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
     private static final Pattern ACTIVE_PEERS = samplesOf("etcd_network_active_peers", "Remote");
     private static final Pattern ROUND_TRIPS = samplesOf("etcd_network_peer_round_trip_time_seconds_count", "To");
@@ -45,6 +45,10 @@ public final class PeerConnections {
     PeerConnections(Metrics metrics, InstantSource clock) {
         this.metrics = metrics;
         this.clock = clock;
+    }
+
+    void forget() {
+        last = Optional.empty();
     }
 
     /**

@@ -32,6 +32,10 @@ final class UnresponsiveMembers {
         this.clock = clock;
     }
 
+    void forgetPeers() {
+        peers.forget();
+    }
+
     /** Classifies the unresponsive members. May block. */
     List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round)
             throws InterruptedException {

@@ -10,6 +10,7 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
@@ -33,8 +34,12 @@ import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.tree.ChangeStream;
 import io.e3fx.client.v3.tree.PastChanges;
 import io.e3fx.client.v3.tree.TreeNodes;
+import io.e3fx.messages.MemberAddRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
+import io.e3fx.messages.MemberPromoteRequest;
+import io.e3fx.messages.MemberRemoveRequest;
+import io.e3fx.messages.MemberUpdateRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.StatusRequest;
@@ -192,8 +197,51 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        Reply<MemberListResponse> reply = calls.call(V3Method.MEMBERS, MemberListRequest.getDefaultInstance());
-        return reply.map(list -> list.getMembersList().stream()
+        return toMembers(calls.call(V3Method.MEMBERS, MemberListRequest.getDefaultInstance())
+                .map(MemberListResponse::getMembersList));
+    }
+
+    /** Sends the change once, and returns the members after it. */
+    public Reply<List<Member>> change(MemberChange change) throws EtcdException, InterruptedException {
+        List<String> urls = change.peerUrls().stream().map(URI::toString).toList();
+        long id = change.id().isEmpty() ? 0 : Long.parseUnsignedLong(change.id(), 16);
+        return toMembers(
+                switch (change) {
+                    case MemberChange.Add add ->
+                        calls.call(
+                                        V3Method.MEMBER_ADD,
+                                        MemberAddRequest.newBuilder()
+                                                .addAllPeerURLs(urls)
+                                                .setIsLearner(add.isLearner())
+                                                .build())
+                                .map(response -> response.getMembersList());
+                    case MemberChange.Promote _ ->
+                        calls.call(
+                                        V3Method.MEMBER_PROMOTE,
+                                        MemberPromoteRequest.newBuilder()
+                                                .setID(id)
+                                                .build())
+                                .map(response -> response.getMembersList());
+                    case MemberChange.Update _ ->
+                        calls.call(
+                                        V3Method.MEMBER_UPDATE,
+                                        MemberUpdateRequest.newBuilder()
+                                                .setID(id)
+                                                .addAllPeerURLs(urls)
+                                                .build())
+                                .map(response -> response.getMembersList());
+                    case MemberChange.Remove _ ->
+                        calls.call(
+                                        V3Method.MEMBER_REMOVE,
+                                        MemberRemoveRequest.newBuilder()
+                                                .setID(id)
+                                                .build())
+                                .map(response -> response.getMembersList());
+                });
+    }
+
+    private static Reply<List<Member>> toMembers(Reply<List<io.e3fx.messages.Member>> reply) {
+        return reply.map(list -> list.stream()
                 .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
                 .map(member -> new Member(
                         Long.toHexString(member.getID()),

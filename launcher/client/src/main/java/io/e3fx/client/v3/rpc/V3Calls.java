@@ -7,6 +7,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OtherClusterException;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
@@ -15,6 +16,7 @@ import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
 import java.io.IOException;
 import java.util.List;
@@ -264,7 +266,7 @@ public final class V3Calls {
             return;
         }
         try {
-            var _ = at(endpoint, V3Method.RANGE, query());
+            readIdentity(endpoint);
             cluster.get().confirmed(endpoint);
         } catch (NotSentException e) {
             throw e;
@@ -273,6 +275,18 @@ public final class V3Calls {
                 throw EndpointRotation.interruption(e);
             }
             throw new NotSentException(FailureText.of(e), e);
+        }
+    }
+
+    private void readIdentity(Endpoint endpoint) throws IOException, EtcdException, InterruptedException {
+        try {
+            var _ = at(endpoint, V3Method.RANGE, query());
+        } catch (RejectedException rejected) {
+            if (!rejected.details().contains("corrupt cluster")) {
+                throw rejected;
+            }
+            // A CORRUPT alarm may block ranges, but removing the member and disarming the alarm must stay possible.
+            var _ = at(endpoint, V3Method.STATUS, StatusRequest.getDefaultInstance());
         }
     }
 

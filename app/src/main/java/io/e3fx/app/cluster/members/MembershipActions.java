@@ -1,0 +1,135 @@
+package io.e3fx.app.cluster.members;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Availability.Need;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.icons.Icon;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.layout.HBox;
+
+/** Offers membership changes for a cluster whose processes e3fx does not manage. Confined to the FX thread. */
+public final class MembershipActions {
+    enum Action {
+        ADD(Icon.ADD),
+        FLAGS(Icon.TERMINAL),
+        PROMOTE(Icon.CHEVRON_UP),
+        UPDATE(Icon.EDIT),
+        REMOVE(Icon.DELETE);
+
+        final Icon icon;
+
+        Action(Icon icon) {
+            this.icon = icon;
+        }
+
+        boolean appliesTo(ObservedMember member) {
+            return switch (this) {
+                case ADD -> false;
+                case FLAGS -> member.observedState() == ObservedMember.ObservedState.UNSTARTED;
+                case PROMOTE -> member.isLearner() && !FLAGS.appliesTo(member);
+                case UPDATE, REMOVE -> true;
+            };
+        }
+    }
+
+    private final Page page;
+    private final Controls ui;
+    private final MembersViewModel model;
+    private final JoinFlags flags;
+    private final ObservableValue<Boolean> isRemote;
+    private final ObservableValue<Optional<String>> denial;
+
+    public MembershipActions(Page page, MembersViewModel model, CommandTable commands) {
+        this.page = page;
+        this.model = model;
+        ui = page.controls("membership");
+        flags = new JoinFlags(page);
+        BooleanProperty hasRemoteMembers = new SimpleBooleanProperty();
+        page.scope().watch(model.cardsProperty(), cards -> hasRemoteMembers.set(!cards.isEmpty() && !model.isLocal()));
+        isRemote = hasRemoteMembers;
+        denial = page.availability()
+                .denial(Need.MAINTAIN)
+                .map(reason -> page.session().membership().isPresent() ? reason : Optional.of(ui.text("v2")));
+        commands.offer(() -> isRemote.getValue() && denial.getValue().isEmpty()
+                ? Stream.concat(Stream.of(offer(Action.ADD, Optional.empty())), offers(_ -> true))
+                        .toList()
+                : List.of());
+    }
+
+    /** Creates a menu of the changes to the named members. The names are read each time it opens. */
+    public Node menu(Supplier<List<String>> names) {
+        MenuButton menu = ui.named("menu", new MenuButton(), Styles.SMALL);
+        menu.setOnShowing(_ -> menu.getItems()
+                .setAll(offers(member -> names.get().contains(member.name()))
+                        .map(offer -> Nodes.menuItem(offer.title(), offer.run()))
+                        .toList()));
+        menu.disableProperty().bind(denial.map(Optional::isPresent));
+        return Nodes.shownWhen(menu, isRemote);
+    }
+
+    Node buttons(ObservableValue<Optional<ObservedMember>> selected) {
+        Label reason = Nodes.truncating(Nodes.label("", "remark"));
+        reason.textProperty().bind(denial.map(text -> text.orElse("")));
+        HBox row = Nodes.row("membership-buttons", reason);
+        for (Action action : Action.values()) {
+            Button button = ui.button(
+                    action.name(),
+                    action.icon,
+                    () -> run(action, selected.getValue().filter(action::appliesTo)));
+            button.disableProperty()
+                    .bind(denial.flatMap(text -> selected.map(member -> text.isPresent()
+                            || (action != Action.ADD
+                                    && member.filter(action::appliesTo).isEmpty()))));
+            row.getChildren().add(Nodes.shownWhen(button, isRemote));
+        }
+        return Nodes.shownWhen(row, isRemote);
+    }
+
+    private Stream<PaletteAction> offers(Predicate<ObservedMember> filter) {
+        return model.clusterProperty().get().members().stream()
+                .filter(filter)
+                .flatMap(member -> Stream.of(Action.values())
+                        .filter(action -> action.appliesTo(member))
+                        .map(action -> offer(action, Optional.of(member))));
+    }
+
+    private PaletteAction offer(Action action, Optional<ObservedMember> member) {
+        String title =
+                ui.text(action + ".title", member.map(ObservedMember::name).orElse(""));
+        return new PaletteAction(page.text("palette.member"), title + "\u2026", () -> run(action, member));
+    }
+
+    private void run(Action action, Optional<ObservedMember> member) {
+        if (action == Action.FLAGS) {
+            flags.show(
+                    member.orElseThrow().route().peerUrls(),
+                    model.clusterProperty().get().members().stream()
+                            .map(each -> new Member(
+                                    each.id(),
+                                    each.name(),
+                                    each.route().peerUrls(),
+                                    each.route().advertised(),
+                                    each.isLearner()))
+                            .toList());
+        } else if (page.safeguard().allows(Need.MAINTAIN)) {
+            new MembershipDialog(page, action, member, model.clusterProperty(), flags).show();
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.cluster.members.MembershipActions.Action;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.members.ClusterMembership;
+import io.e3fx.app.session.members.ClusterMembership.Outcome;
+import io.e3fx.app.session.members.MembershipPlan;
+import io.e3fx.app.session.members.MembershipPlan.Quorum;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberChange;
+import io.e3fx.client.members.Hosts;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+
+/** Previews a change of membership as the members' state changes, and makes it once the user confirms. */
+final class MembershipDialog extends RequestDialog {
+    private static final int MAX_PORT = 65535;
+
+    private final Page page;
+    private final Controls ui;
+    private final Action kind;
+    private final Optional<ObservedMember> member;
+    private final ObservableValue<ObservedCluster> cluster;
+    private final JoinFlags flags;
+    private final TextField name;
+    private final TextField urls;
+    private final CheckBox learner;
+    private final Label quorum;
+    private final Label caution;
+    private final Label obstacle;
+    private boolean isBusy;
+    private volatile boolean isClosed;
+
+    MembershipDialog(
+            Page page,
+            Action kind,
+            Optional<ObservedMember> member,
+            ObservableValue<ObservedCluster> cluster,
+            JoinFlags flags) {
+        super(
+                page.host().window(),
+                kind.icon,
+                page.context().texts(),
+                "membership." + kind,
+                member.map(ObservedMember::name).orElse(""));
+        this.page = page;
+        this.kind = kind;
+        this.member = member;
+        this.cluster = cluster;
+        this.flags = flags;
+        ui = page.controls("membership");
+        name = new TextField(member.map(ObservedMember::name).orElse(""));
+        urls = new TextField(
+                member.map(known -> MemberRow.urls(known.route().peerUrls())).orElse(""));
+        learner = ui.checkBox("learner", true);
+        quorum = ui.label("quorum");
+        caution = ui.label("caution", "dialog-sentence");
+        obstacle = ui.label("obstacle", "field-problem");
+        member.ifPresent(known -> append(Nodes.paragraph(known.id() + "  " + urls.getText(), "dialog-path")));
+        append(message(ui.text(kind + ".sentence")));
+        if (kind == Action.ADD) {
+            append(ui.field("name", name), ui.field("urls", urls), learner);
+        } else if (kind == Action.UPDATE) {
+            append(ui.field("urls", urls));
+        }
+        append(quorum, caution, obstacle);
+        setDestructive(kind == Action.REMOVE);
+        onClosed(() -> isClosed = true);
+        scope().onChange(this::preview, cluster, urls.textProperty(), learner.selectedProperty());
+    }
+
+    /** Parses a comma-separated list; returns no URL if any is invalid. etcd requires both the scheme and the port. */
+    static List<URI> peerUrls(String text) {
+        try {
+            List<Endpoint> all = Stream.of(text.split(","))
+                    .map(url -> new Endpoint(URI.create(url.strip())))
+                    .toList();
+            boolean areValid = all.stream()
+                    .allMatch(url -> url.toString().matches("https?://.+:[1-9]\\d*")
+                            && url.port() <= MAX_PORT
+                            && !Hosts.isWildcard(url.host()));
+            return areValid ? all.stream().map(Endpoint::uri).distinct().toList() : List.of();
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return kind == Action.ADD ? name : kind == Action.UPDATE ? urls : cancelButton();
+    }
+
+    @Override
+    protected void send() {
+        MembershipPlan plan = plan();
+        String typed = name.getText().strip();
+        if (kind == Action.ADD
+                && (!typed.matches("[^\\s,=&;+%]+")
+                        || plan.cluster().members().stream()
+                                .anyMatch(other -> other.name().equals(typed)))) {
+            showError(ui.text("name.wrong"));
+            name.requestFocus();
+        } else if ((kind == Action.ADD || kind == Action.UPDATE)
+                && plan.change().peerUrls().isEmpty()) {
+            showError(ui.text("urls.wrong"));
+            urls.requestFocus();
+        } else {
+            page.safeguard().confirmIfProduction(ui.text(kind + ".title", typed), () -> apply(plan, typed));
+        }
+    }
+
+    private MembershipPlan plan() {
+        String id = member.map(ObservedMember::id).orElse("");
+        MemberChange change = switch (kind) {
+            case ADD -> new MemberChange.Add(peerUrls(urls.getText()), learner.isSelected());
+            case PROMOTE -> new MemberChange.Promote(id);
+            case UPDATE -> new MemberChange.Update(id, peerUrls(urls.getText()));
+            case REMOVE -> new MemberChange.Remove(id);
+            case FLAGS -> throw new IllegalStateException("not a change");
+        };
+        return new MembershipPlan(change, cluster.getValue(), Set.of());
+    }
+
+    private void preview() {
+        if (isBusy) {
+            return;
+        }
+        MembershipPlan plan = plan();
+        quorum.setText(describe("before", plan.before()) + "\n" + describe("after", plan.after()));
+        boolean removes = kind == Action.REMOVE && plan.obstacle().isEmpty();
+        caution.setText(ui.texts()
+                .join(
+                        plan.cluster().hasUnreachable() ? ui.text("unreachable") : "",
+                        removes && plan.target().equals(plan.cluster().reportedLeader()) ? ui.text("leader") : "",
+                        removes
+                                        && plan.receivers()
+                                                .equals(plan.target().stream().toList())
+                                ? ui.text("disconnects")
+                                : ""));
+        obstacle.setText(explain(plan).orElse(""));
+        action().setDisable(plan.obstacle().isPresent());
+    }
+
+    private String describe(String when, Quorum state) {
+        return ui.text("quorum", ui.text(when), state.healthy(), state.voters(), state.size(), state.tolerance());
+    }
+
+    private Optional<String> explain(MembershipPlan plan) {
+        return plan.obstacle()
+                .map(found -> ui.text(
+                        "obstacle." + found,
+                        plan.after().healthy(),
+                        plan.after().size()));
+    }
+
+    private void apply(MembershipPlan plan, String typed) {
+        if (isBusy) {
+            return;
+        }
+        showError("");
+        isBusy = true;
+        action().setDisable(true);
+        caution.setText(ui.text("busy"));
+        flags.rememberName(plan.change().peerUrls(), typed);
+        ClusterMembership membership = page.session().membership().orElseThrow();
+        var _ = page.context()
+                .background()
+                .request(
+                        () -> membership.apply(plan, () -> isClosed),
+                        outcome -> finish(plan.change(), typed, outcome),
+                        failure -> fail(
+                                failure.is(Reason.OUTCOME_UNKNOWN) || failure.is(Reason.PERMISSION_DENIED)
+                                        ? ui.text("failed." + failure.reason())
+                                        : page.describe(failure)));
+    }
+
+    private void finish(MemberChange change, String typed, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Unhealthy _ -> fail(ui.text("unhealthy"));
+            case Outcome.NotSent(MembershipPlan current) ->
+                fail(ui.texts()
+                        .join(
+                                ui.text("notSent"),
+                                isClosed ? "" : explain(current).orElse(ui.text("changed"))));
+            case Outcome.Applied(List<Member> members) -> {
+                close();
+                page.host().toast(ui.text(kind + ".done", typed));
+                if (kind == Action.ADD) {
+                    flags.show(change.peerUrls(), members);
+                }
+            }
+        }
+    }
+
+    private void fail(String message) {
+        isBusy = false;
+        if (isClosed) {
+            page.host().warn(message);
+        } else {
+            showError(message);
+            preview();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberChange;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.v3.V3Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Changes the membership of a cluster. etcd cannot make such a change conditional, so the members are checked
+ * immediately before it, and it is never sent twice. Thread-safe; blocks.
+ */
+public final class ClusterMembership {
+    private static final int MAX_LOOKUPS = 10;
+    private static final Duration LOOKUP_PAUSE = Duration.ofMillis(500);
+
+    public sealed interface Outcome {
+        record Applied(List<Member> members) implements Outcome {}
+
+        /** Nothing was sent: the current plan has an obstacle or differs from the confirmed one, or the user cancelled. */
+        record NotSent(MembershipPlan current) implements Outcome {}
+
+        /** etcd's {@code --strict-reconfig-check} has rejected the change. */
+        record Unhealthy() implements Outcome {}
+    }
+
+    private final V3Client client;
+    private final V3Client pollClient;
+    private final MemberPollLoop poll;
+
+    public ClusterMembership(V3Client client, V3Client pollClient, MemberPollLoop poll) {
+        this.client = client;
+        this.pollClient = pollClient;
+        this.poll = poll;
+    }
+
+    /**
+     * Makes the change if it is still safe and has the effect that the user has confirmed.
+     *
+     * @throws OutcomeUnknownException if the response was lost and the member list does not show the change
+     */
+    public Outcome apply(MembershipPlan confirmed, BooleanSupplier isCancelled)
+            throws EtcdException, InterruptedException {
+        MemberChange change = confirmed.change();
+        ObservedCluster cluster = poll.pollNow();
+        if (cluster.failure().isPresent()) {
+            throw cluster.failure().get();
+        }
+        MembershipPlan polled = new MembershipPlan(change, cluster, Set.of());
+        Set<String> stalled = FanOut.poll(client.calls().scheduler(), polled.receivers(), this::idIfStalled).stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+        MembershipPlan plan = new MembershipPlan(change, cluster, stalled);
+        if (plan.obstacle().isPresent() || !polled.after().equals(confirmed.after())) {
+            return new Outcome.NotSent(plan);
+        }
+        V3Client receiver = client.via(endpoint(plan.receivers().getFirst()));
+        // The poll's list may be from a stale member. The receiver has caught up since.
+        if (!hasSameRoles(cluster, receiver.members().value()) || isCancelled.getAsBoolean()) {
+            return new Outcome.NotSent(plan);
+        }
+        try {
+            return new Outcome.Applied(receiver.change(change).value());
+        } catch (OutcomeUnknownException lost) {
+            // This rejection has the same gRPC status as a timeout.
+            return lost.details().contains("unhealthy cluster")
+                    ? new Outcome.Unhealthy()
+                    : lookUp(change).orElseThrow(() -> lost);
+        }
+    }
+
+    private static boolean hasSameRoles(ObservedCluster cluster, List<Member> members) {
+        return members.stream()
+                .collect(Collectors.toMap(Member::id, Member::isLearner))
+                .equals(cluster.members().stream()
+                        .collect(Collectors.toMap(ObservedMember::id, ObservedMember::isLearner)));
+    }
+
+    /** A member that was just partitioned still reports its leader, but cannot serve a linearizable read. */
+    private Optional<String> idIfStalled(ObservedMember member) throws InterruptedException {
+        try {
+            var _ = pollClient.via(endpoint(member)).confirm();
+            return Optional.empty();
+        } catch (EtcdException failure) {
+            // etcd checks permissions and the CORRUPT alarm after the member has caught up.
+            return failure instanceof RejectedException ? Optional.empty() : Optional.of(member.id());
+        }
+    }
+
+    private Optional<Outcome> lookUp(MemberChange change) throws InterruptedException {
+        for (int i = 0; i < MAX_LOOKUPS; i++) {
+            client.calls().scheduler().sleep(LOOKUP_PAUSE);
+            try {
+                List<Member> members = pollClient.members().value();
+                if (change.isAppliedIn(members)) {
+                    return Optional.of(new Outcome.Applied(members));
+                }
+            } catch (EtcdException _) {
+                // The change may have caused an election.
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Endpoint endpoint(ObservedMember member) {
+        return new Endpoint(member.clientUrl().orElseThrow());
+    }
+}

@@ -1,0 +1,124 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.cluster.MemberChange;
+import io.e3fx.client.members.MemberLocator;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a change would do to the quorum, and whether it may be made.
+ *
+ * @param stalled the IDs of members that report a leader, but have failed a linearizable read
+ */
+public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<String> stalled) {
+
+    /** A voter whose state is unknown does not count as healthy. */
+    public record Quorum(int voters, int healthy) {
+        public int size() {
+            return voters / 2 + 1;
+        }
+
+        /** How many more voters may fail; negative without a quorum. */
+        public int tolerance() {
+            return healthy - size();
+        }
+
+        private Quorum plus(int moreVoters, int moreHealthy) {
+            return new Quorum(voters + moreVoters, healthy + moreHealthy);
+        }
+    }
+
+    /** The first one that applies is reported. */
+    public enum Obstacle {
+        PROXY,
+        NO_QUORUM,
+        NOT_MEMBER,
+        URL_IN_USE,
+        NOT_LEARNER,
+        LEARNER_DOWN,
+        LAST_VOTER,
+        NEEDS_LEARNER,
+        LOSES_QUORUM
+    }
+
+    public Optional<ObservedMember> target() {
+        return cluster.members().stream()
+                .filter(member -> member.id().equals(change.id()))
+                .findFirst();
+    }
+
+    public Quorum before() {
+        return new Quorum(cluster.voters().size(), (int)
+                cluster.voters().stream().filter(this::isHealthy).count());
+    }
+
+    /** A new voter counts as down, and so does one that gives up a URL at which other voters may reach it. */
+    public Quorum after() {
+        Quorum now = before();
+        int healthy = targetIs(this::isHealthy) ? 1 : 0;
+        boolean isVoter = targetIs(member -> !member.isLearner());
+        return switch (change) {
+            case MemberChange.Add add -> add.isLearner() ? now : now.plus(1, 0);
+            case MemberChange.Promote _ -> targetIs(ObservedMember::isLearner) ? now.plus(1, healthy) : now;
+            case MemberChange.Remove _ -> isVoter ? now.plus(-1, -healthy) : now;
+            case MemberChange.Update _ -> isVoter && now.voters() > 1 && dropsUrl() ? now.plus(0, -healthy) : now;
+        };
+    }
+
+    public Optional<Obstacle> obstacle() {
+        return Stream.of(Obstacle.values()).filter(this::applies).findFirst();
+    }
+
+    /** The members that can take the request, best first: the leader, and last the member that is changed. */
+    public List<ObservedMember> receivers() {
+        return cluster.voters().stream()
+                .filter(member -> member.observedState().isConnected() && isHealthy(member))
+                .sorted(Comparator.comparing(
+                                (ObservedMember member) -> member.id().equals(change.id()))
+                        .thenComparing(member -> !member.isLeader()))
+                .toList();
+    }
+
+    private boolean applies(Obstacle obstacle) {
+        boolean isPromotion = change instanceof MemberChange.Promote;
+        return switch (obstacle) {
+            case PROXY ->
+                cluster.members().stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
+            case NO_QUORUM -> !cluster.hasQuorum() || receivers().isEmpty();
+            case NOT_MEMBER -> !(change instanceof MemberChange.Add) && target().isEmpty();
+            case URL_IN_USE ->
+                cluster.members().stream()
+                        .filter(member -> !member.id().equals(change.id()))
+                        .anyMatch(member -> !Collections.disjoint(member.route().peerUrls(), change.peerUrls()));
+            case NOT_LEARNER -> isPromotion && !targetIs(ObservedMember::isLearner);
+            // etcd compares only log positions, so it would promote a learner that has caught up and then stopped.
+            case LEARNER_DOWN -> isPromotion && !targetIs(this::isHealthy);
+            case LAST_VOTER -> after().voters() == 0;
+            case NEEDS_LEARNER -> change instanceof MemberChange.Add add && !add.isLearner() && after().tolerance() < 0;
+            case LOSES_QUORUM -> (isPromotion || targetIs(member -> !member.isLearner())) && after().tolerance() < 0;
+        };
+    }
+
+    private boolean dropsUrl() {
+        return targetIs(member -> !change.peerUrls().containsAll(member.route().peerUrls()));
+    }
+
+    private boolean targetIs(Predicate<ObservedMember> condition) {
+        return target().filter(condition).isPresent();
+    }
+
+    /** Peers stay connected to a frozen process, so their report counts only for a member without a known address. */
+    private boolean isHealthy(ObservedMember member) {
+        return member.observedState() == ObservedState.UNREACHABLE
+                ? member.clientUrl().isEmpty() && member.route().report().isRunning()
+                : member.observedState().isConnected() && !stalled.contains(member.id());
+    }
+}

@@ -1,0 +1,260 @@
+package io.e3fx.app;
+
+import static io.e3fx.testkit.SentRequest.named;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.testkit.TestMember;
+import java.time.Duration;
+import java.util.List;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RemoteMembershipTest extends KitWindow {
+    private static final String URL = "http://peers.invalid:2390";
+
+    @Test
+    void replacesFailedMemberFromItsFinding() {
+        show(3);
+        cluster.member("m3").kill();
+        driver.advance(Duration.ofSeconds(5));
+        driver.tabTo("#membership-menu");
+        driver.press(KeyCode.SPACE);
+        driver.click("Remove m3…");
+        expect("Now: 2 of 3 voters healthy, quorum 2, tolerates no failure\nAfter: 2 of 2 voters healthy, quorum 2");
+        confirm();
+        assertThat(voters()).isEqualTo(2);
+
+        add("new", URL);
+        confirm();
+        assertThat(flags())
+                .contains(
+                        "--name=new",
+                        "--initial-advertise-peer-urls=" + URL,
+                        "--initial-cluster-state=existing",
+                        "--initial-cluster=m1=http://peers.invalid:2381,m2=http://peers.invalid:2382,new=" + URL);
+        assertThat(voters()).isEqualTo(2);
+
+        String first = flags();
+        driver.click("#dialog-cancel");
+        begin("FLAGS", 0);
+        assertThat(flags()).isEqualTo(first);
+    }
+
+    @Test
+    void promotesOnlyRunningLearner() {
+        TestMember learner = cluster.addLearner();
+        connect();
+        driver.open("overview");
+        driver.tabTo("#membership-menu");
+        driver.press(KeyCode.SPACE);
+        driver.click("Promote m2…");
+        expect("After: 2 of 2 voters healthy, quorum 2");
+        learner.kill();
+        driver.advance(Duration.ofSeconds(3));
+        expectBlocked("The learner is not known to be connected");
+        learner.start();
+        driver.advance(Duration.ofSeconds(3));
+        confirm();
+        assertThat(voters()).isEqualTo(2);
+    }
+
+    @Test
+    void protectsSingleVoterButChangesItsUrl() {
+        show(1);
+        begin("REMOVE", 0);
+        expectBlocked("The last voter");
+        driver.click("#dialog-cancel");
+        add("new", URL);
+        driver.click("#membership-learner");
+        expectBlocked("Add it as a learner");
+        driver.click("#dialog-cancel");
+        begin("UPDATE", 0);
+        driver.enter("#membership-urls", URL);
+        confirm();
+        assertThat(driver.count("#dialog-action")).isZero();
+        expect(URL);
+    }
+
+    @Test
+    void rejectsUrlThatIsTakenInvalidOrRisksQuorum() {
+        show(2);
+        begin("UPDATE", 0);
+        driver.enter("#membership-urls", URL);
+        expectBlocked("could lose the quorum");
+        driver.enter("#membership-urls", "http://peers.invalid:2382");
+        expectBlocked("already has this peer URL");
+        driver.click("#dialog-cancel");
+        add("m1", URL);
+        driver.click("#dialog-action");
+        expect("Enter a name");
+        driver.enter("#membership-name", "new");
+        for (String url :
+                List.of("", "a.invalid:1", "http://a.invalid", "http://a.invalid:65536", "http://0.0.0.0:1")) {
+            driver.enter("#membership-urls", url);
+            driver.click("#dialog-action");
+            expect("Enter each URL");
+        }
+        assertThat(sent("MemberAdd")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, killed, could lose", "3, stalled, could lose", "3, hidden, could lose", "5, killed, has changed"})
+    void decidesOnStateAtConfirmation(int size, String fault, String message) {
+        cluster = kit.cluster(size);
+        if (fault.equals("hidden")) {
+            cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
+        }
+        connect();
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(16));
+        begin("REMOVE", 2);
+        driver.expect("a safe change", () -> driver.isUsable("#dialog-action"));
+        if (fault.equals("stalled")) {
+            cluster.member("m2").lag();
+        } else {
+            cluster.member("m2").kill();
+        }
+        driver.robot().clickOn("#dialog-action");
+        driver.advance(Duration.ofSeconds(10));
+        expect("The change was not sent");
+        expect(message);
+        assertThat(sent("MemberRemove")).isZero();
+    }
+
+    @Test
+    void cancelDuringCheckSendsNothing() {
+        show(5);
+        begin("REMOVE", 2);
+        cluster.member("m2").lag();
+        driver.click("#dialog-action");
+        driver.click("#dialog-cancel");
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(sent("MemberRemove")).isZero();
+    }
+
+    @Test
+    void resolvesLostRequestAndResponseWithoutResending() {
+        show(3);
+        add("new", URL);
+        cluster.traffic().dropNextRequest(named("MemberAdd"));
+        confirm();
+        expect("could not be confirmed");
+        assertThat(sent("MemberAdd")).isOne();
+
+        cluster.traffic().dropNextResponse(named("MemberAdd"));
+        confirm();
+        assertThat(flags()).contains("new=" + URL);
+        assertThat(sent("MemberAdd")).isOne();
+    }
+
+    @Test
+    void removesCorruptMember() {
+        show(3);
+        cluster.raiseAlarm(cluster.member("m3"), Alarm.Kind.CORRUPT);
+        driver.advance(Duration.ofSeconds(2));
+        driver.tabTo("#membership-menu");
+        driver.press(KeyCode.SPACE);
+        driver.click("Remove m3…");
+        confirm();
+        assertThat(voters()).isEqualTo(2);
+    }
+
+    @Test
+    void explainsThatRootIsRequired() {
+        Credentials alice = cluster.addUser("alice", "/");
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).as(alice, Accounts.UNKNOWN));
+        driver.open("overview");
+        add("new", URL);
+        confirm();
+        expect("Membership changes require the root role");
+    }
+
+    @Test
+    void isDisabledWhileReadOnly() {
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.open("overview");
+        expect("Add member");
+        assertThat(driver.isUsable("#membership-ADD")).isFalse();
+    }
+
+    @Test
+    void asksForWordInProduction() {
+        open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
+        driver.open("overview");
+        add("new", URL);
+        confirm();
+        assertThat(sent("MemberAdd")).isZero();
+        driver.type("production");
+        driver.press(KeyCode.ENTER);
+        expect("Start new");
+    }
+
+    @Test
+    void isDisabledForV2() {
+        openPage(ApiVersion.V2);
+        driver.open("overview");
+        expect("need the v3 API");
+        assertThat(driver.isUsable("#membership-ADD")).isFalse();
+    }
+
+    private void show(int size) {
+        cluster = kit.cluster(size);
+        connect();
+        driver.open("overview");
+    }
+
+    private void begin(String action, int row) {
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#members-table")
+                        .queryTableView()
+                        .getSelectionModel()
+                        .select(row));
+        driver.click("#membership-" + action);
+    }
+
+    private void add(String name, String url) {
+        driver.click("#membership-ADD");
+        driver.enter("#membership-name", name);
+        driver.enter("#membership-urls", url);
+    }
+
+    private void confirm() {
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(7));
+    }
+
+    private void expect(String text) {
+        driver.expect(text, () -> driver.showsPartly(text));
+    }
+
+    private void expectBlocked(String reason) {
+        expect(reason);
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+    }
+
+    private String flags() {
+        expect("Copy flags");
+        return FxExtension.onFx(() -> driver.robot()
+                .lookup("#membership-flags")
+                .queryTextInputControl()
+                .getText());
+    }
+
+    private int voters() {
+        return cluster.state().membership().voters().size();
+    }
+
+    private long sent(String method) {
+        return cluster.traffic().takeRequests().stream().filter(named(method)).count();
+    }
+}

@@ -43,7 +43,7 @@ class ArchitectureTest {
             cluster.members: page session.. ui
             cluster.timeline: cluster.members page session.. ui
             cluster.usage: keys.tree page session.. ui
-            connect: session.. ssh ui
+            connect: copyas session.. ssh ui
             connect.snapshot: page session.. ui
             console: copyas page session.. ui
             copyas: session.. ssh v2

@@ -3,6 +3,8 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.Connection;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
@@ -10,11 +12,11 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
-import io.e3fx.app.ssh.SshTunnel;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.TunnelFailure;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
@@ -30,6 +32,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.testkit.FreePorts;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +41,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -68,11 +72,11 @@ class SshTunnelIT {
     private final List<SshPrompt> prompts = new CopyOnWriteArrayList<>();
     private volatile boolean cancels;
     private Path home;
-    private SshTunnels tunnels;
+    private Tunnels tunnels;
 
     @BeforeAll
     static void start(@TempDir Path folder, @TempDir Path server) throws Exception {
-        sshd = new Sshd(server);
+        sshd = new Sshd(server, 0);
         plain = OneMember.ofEtcd(folder.resolve("plain"));
         Certificates files = Certificates.in(folder.resolve("pki"));
         tls = ConnectionSettings.Tls.read(
@@ -96,7 +100,7 @@ class SshTunnelIT {
     @BeforeEach
     void configure(@TempDir Path folder) throws IOException {
         home = folder;
-        tunnels = new SshTunnels(sshd.client(home), prompt -> {
+        tunnels = new Tunnels(sshd.client(home), prompt -> {
             prompts.add(prompt);
             return cancels ? Optional.empty() : Optional.of(prompt.isHostKey() ? SshPrompt.YES : Sshd.PASSPHRASE);
         });
@@ -133,9 +137,9 @@ class SshTunnelIT {
     void rejectsChangedHostKeyWithoutPrompt(String host) throws Exception {
         Files.writeString(home.resolve("known_hosts"), "outer " + sshd.publicKey("plain"));
 
-        SshFailure failure = sshFailure(access(host, secure.url()));
+        TunnelFailure failure = tunnelFailure(access(host, secure.url()));
 
-        assertThat(failure.kind()).isEqualTo(SshFailure.Kind.CHANGED_KEY);
+        assertThat(failure.kind()).isEqualTo(TunnelFailure.Kind.CHANGED_KEY);
         assertThat(failure.details()).contains("known_hosts:1");
         assertThat(prompts).isEmpty();
     }
@@ -161,7 +165,7 @@ class SshTunnelIT {
 
     @Test
     void reportsRejectedLogin() throws Exception {
-        assertThat(sshFailure(access("stranger", secure.url())).kind()).isEqualTo(SshFailure.Kind.DENIED);
+        assertThat(tunnelFailure(access("stranger", secure.url())).kind()).isEqualTo(TunnelFailure.Kind.DENIED);
     }
 
     @Test
@@ -173,7 +177,7 @@ class SshTunnelIT {
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
     void bothTransportsVerifyMemberHostname(ApiVersion api) throws Exception {
-        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
         try (var _ = tunnel.hold();
                 ClusterClient client = client(api, "https://localhost:" + secure.port(), tunnel)) {
             assertThat(tunnel.open()).isEmpty();
@@ -186,7 +190,7 @@ class SshTunnelIT {
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
     void leavesNameResolutionToTunnel(ApiVersion api) throws Exception {
-        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
         Tunnel resolving = (member, timeout) ->
                 tunnel.connect(Endpoint.parse(member.toString().replace("etcd.invalid", "localhost")), timeout);
         try (var _ = tunnel.hold();
@@ -202,9 +206,9 @@ class SshTunnelIT {
     @EnumSource(ApiVersion.class)
     void cancelledPromptBlocksRequestsAndFurtherPrompts(ApiVersion api) throws Exception {
         cancels = true;
-        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
         try (var _ = tunnel.hold()) {
-            assertThat(tunnel.open().map(SshFailure::kind)).contains(SshFailure.Kind.CANCELLED);
+            assertThat(tunnel.open().map(TunnelFailure::kind)).contains(TunnelFailure.Kind.CANCELLED);
             for (String url : List.of(plain.url(), secure.url())) {
                 try (ClusterClient client = client(api, url, tunnel)) {
                     assertThatThrownBy(() -> Writes.applied(client, create("/direct")))
@@ -224,7 +228,7 @@ class SshTunnelIT {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
         try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {
-            assertThat(access.ssh().orElseThrow().open()).isEmpty();
+            assertThat(access.via().orElseThrow().open()).isEmpty();
             session.start();
             Optional<MemberFacts> facts = Optional.empty();
             while (facts.isEmpty()) {
@@ -243,7 +247,7 @@ class SshTunnelIT {
                     60,
                     TimeUnit.SECONDS,
                     () -> !sshProcesses().isEmpty()
-                            && access.ssh().orElseThrow().failure().isEmpty());
+                            && access.via().orElseThrow().failure().isEmpty());
             polls.clear();
             while (polls.take().members().stream()
                     .noneMatch(member -> member.observedState().isUp())) {
@@ -281,15 +285,86 @@ class SshTunnelIT {
         }
     }
 
+    @Test
+    void readsTlsFilesOnTheHostWithOneLogin(@TempDir Path server) throws Exception {
+        Path key = Files.copy(tls.files().key().orElseThrow(), server.resolve("it's a $key"));
+        try (Sshd host = new Sshd(server, 1)) {
+            var _ = host.client(home);
+            ConnectForm form = remote(key, ConnectForm.Location.SSH);
+            ConnectionSettings access = form.access(tunnels);
+            assertThat(prompts).extracting(SshPrompt::isHostKey).containsExactly(true, false);
+            assertThat(check(access).failure()).isEmpty();
+            assertThat(Connection.of(form).with(access).form()).isEqualTo(form);
+            assertThat(server.resolve("sudo.log")).doesNotExist();
+
+            assertThat(remote(key, ConnectForm.Location.SUDO).access(tunnels).tls())
+                    .isPresent();
+            assertThat(server.resolve("sudo.log")).content().contains("-n cat " + key);
+
+            Path large = Files.write(server.resolve("large"), new byte[1024 * 1024 + 1]);
+            for (Path file : List.of(server.resolve("missing"), large)) {
+                assertThatThrownBy(() -> remote(file, ConnectForm.Location.SSH).access(tunnels))
+                        .hasMessageContainingAll("UNREADABLE", file.toString());
+            }
+        }
+    }
+
+    @Test
+    void tunnelCommandIsRestartedAndStopped() throws Exception {
+        int port = FreePorts.next();
+        ConnectionSettings access = forwarded(
+                port, "ssh -F %s/config -N -L 127.0.0.1:%d:127.0.0.1:%d lax".formatted(home, port, plain.port()));
+        try (var _ = access.hold()) {
+            assertThat(check(access).failure()).isEmpty();
+            ProcessHandle first = sshProcesses().getFirst();
+            first.destroy();
+            WaitForAsyncUtils.waitFor(
+                    60, TimeUnit.SECONDS, () -> sshProcesses().stream().anyMatch(next -> !next.equals(first)));
+            assertThat(check(access).failure()).isEmpty();
+        }
+        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, () -> sshProcesses().isEmpty());
+    }
+
+    @Test
+    void tunnelCommandDoesNotAdoptAnotherServerOnItsPort() throws Exception {
+        assertThat(tunnelFailure(forwarded(plain.port(), "cat")).kind()).isEqualTo(TunnelFailure.Kind.PORT_IN_USE);
+    }
+
+    @Test
+    void tunnelCommandReportsWhyItFailed() throws Exception {
+        assertThat(tunnelFailure(forwarded(FreePorts.next(), "WHY='no pod' printenv WHY"))
+                        .details())
+                .isEqualTo("no pod");
+        assertThat(tunnelFailure(forwarded(FreePorts.next(), "/nonexistent")).kind())
+                .isEqualTo(TunnelFailure.Kind.NO_COMMAND);
+    }
+
+    private static ConnectForm remote(Path key, ConnectForm.Location location) {
+        var files = new ConnectForm.Files(
+                tls.files().trustedCa().orElseThrow().toString(),
+                tls.files().certificate().orElseThrow().toString(),
+                key.toString(),
+                "",
+                TlsFiles.Check.ON,
+                location);
+        return new ConnectForm(secure.url(), "", "", files, "", "", Set.of(), '/', "locked", "", "");
+    }
+
+    private ConnectionSettings forwarded(int port, String command) throws Exception {
+        return new ConnectForm(
+                        "127.0.0.1:" + port, "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', "", command, "")
+                .access(tunnels);
+    }
+
     /** Stands in for the app: opens a tunnel, then blocks on standard input. */
     static final class Holder {
         private Holder() {}
 
         public static void main(String[] arguments) throws Exception {
-            SshTunnel tunnel = new SshTunnels(List.of("ssh", "-F", arguments[0]), _ -> Optional.of(SshPrompt.YES))
+            ProcessTunnel tunnel = new Tunnels(List.of("ssh", "-F", arguments[0]), _ -> Optional.of(SshPrompt.YES))
                     .to(new SshHost("plain"));
             try (var _ = tunnel.hold()) {
-                System.out.println(tunnel.open().map(SshFailure::toString).orElse("up"));
+                System.out.println(tunnel.open().map(TunnelFailure::toString).orElse("up"));
                 var _ = System.in.read();
             }
         }
@@ -325,7 +400,7 @@ class SshTunnelIT {
         return new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
     }
 
-    private static SshFailure sshFailure(ConnectionSettings access) throws InterruptedException {
+    private static TunnelFailure tunnelFailure(ConnectionSettings access) throws InterruptedException {
         return ((ConnectionFinding.Ssh) check(access).failure().orElseThrow()).failure();
     }
 }

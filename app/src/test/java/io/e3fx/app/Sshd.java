@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** OpenSSH's server on loopback, with its own keys. It forwards connections and runs no commands. */
+/** OpenSSH's server on loopback, with its own keys. Its {@code sudo} is a stand-in that logs its calls. */
 final class Sshd implements AutoCloseable {
 
     static final String PASSPHRASE = "open $esame \\";
@@ -19,9 +20,12 @@ final class Sshd implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Process process;
 
-    /** Starts the server in an empty folder. */
-    Sshd(Path folder) throws IOException, InterruptedException {
+    /** Starts the server in an empty folder. Without sessions, it only forwards connections. */
+    Sshd(Path folder, int maxSessions) throws IOException, InterruptedException {
         this.folder = folder;
+        Path sudo = Files.writeString(
+                folder.resolve("sudo"), "#!/bin/sh\nprintf %s \"$*\" | tee -a \"$0.log\" >&2; shift; \"$@\"\n");
+        Files.setPosixFilePermissions(sudo, PosixFilePermissions.fromString("rwx------"));
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "host");
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "plain");
         run("ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", PASSPHRASE, "-f", "locked");
@@ -35,8 +39,9 @@ final class Sshd implements AutoCloseable {
                 UsePAM no
                 PasswordAuthentication no
                 KbdInteractiveAuthentication no
-                MaxSessions 0
-                """.formatted(port, folder));
+                MaxSessions %3$d
+                SetEnv PATH=%2$s:/usr/bin:/bin HOME=%2$s
+                """.formatted(port, folder, maxSessions));
         if (USER.equals("root")) {
             // sshd needs this directory when it runs as root, and the system service that normally creates it is not
             // running.

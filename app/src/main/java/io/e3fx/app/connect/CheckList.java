@@ -31,11 +31,11 @@ final class CheckList extends VBox {
     }
 
     /** Shows the results so far, and highlights the next step while the check is running. */
-    void show(CheckResult result, boolean isRunning, boolean usesSsh) {
+    void show(CheckResult result, boolean isRunning, boolean usesTunnel) {
         getChildren().clear();
         Optional<CheckStep> next = result.next().filter(_ -> isRunning);
         for (CheckStep step : CheckStep.values()) {
-            if (step == CheckStep.SSH && !usesSsh) {
+            if (step == CheckStep.SSH && !usesTunnel) {
                 continue;
             }
             Optional<CheckResult.Step> done = result.step(step);

@@ -2,7 +2,7 @@ package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -45,14 +45,14 @@ public final class ConnectDialog extends RequestDialog {
             Window owner,
             Background background,
             Environment environment,
-            SshTunnels tunnels,
+            Tunnels tunnels,
             Texts texts,
             Function<? super EtcdException, String> failureMessages,
             Actions actions) {
         super(owner, Icon.CONNECT, texts, "connect");
         this.texts = texts;
         this.actions = actions;
-        fields = new ConnectFields(texts);
+        fields = new ConnectFields(texts, this::paste);
         model = new ConnectViewModel(background, environment, tunnels);
         list = new CheckList(texts, new FindingText(texts, failureMessages));
         Controls ui = new Controls(texts, "check");
@@ -92,6 +92,7 @@ public final class ConnectDialog extends RequestDialog {
         fields.show(connection);
         show();
         fields.focus();
+        pasteIfCommand(connection);
     }
 
     /** Opens the dialog with the advanced fields expanded. */
@@ -102,11 +103,38 @@ public final class ConnectDialog extends RequestDialog {
 
     public void showAndCheck(Connection connection) {
         show(connection);
-        send();
+        if (!EtcdctlOptions.areIn(connection.form().addresses())) {
+            send();
+        }
+    }
+
+    private void paste(String text) {
+        model.cancel();
+        try {
+            var options = EtcdctlOptions.parse(text);
+            if (!options.isEmpty()) {
+                fields.fill(options);
+            }
+            showError(options.isEmpty() ? texts.get("connect.fill.nothing") : "");
+        } catch (ConnectForm.InvalidFieldException e) {
+            showError(texts.get("connect.wrong." + e.field(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Handles a command that reached the address field without the clipboard. It may contain a password. */
+    private boolean pasteIfCommand(Connection typed) {
+        boolean isCommand = EtcdctlOptions.areIn(typed.form().addresses());
+        if (isCommand) {
+            paste(typed.form().addresses());
+        }
+        return isCommand;
     }
 
     private void save() {
         Connection typed = fields.connection();
+        if (pasteIfCommand(typed)) {
+            return;
+        }
         if (typed.name().isEmpty()) {
             showError(texts.get("connection.nameless"));
             action().setDisable(model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING);
@@ -119,6 +147,9 @@ public final class ConnectDialog extends RequestDialog {
     /** Starts the check. Collapses the advanced fields first, so that the check's steps fit on a small screen. */
     @Override
     protected void send() {
+        if (pasteIfCommand(fields.connection())) {
+            return;
+        }
         fields.setExpanded(false);
         model.check(fields.connection().form(), this::open);
     }
@@ -141,7 +172,7 @@ public final class ConnectDialog extends RequestDialog {
         boolean isChecking = model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING;
         boolean isDone = model.phaseProperty().get() == ConnectViewModel.Phase.DONE;
 
-        list.show(model.resultProperty().get(), isChecking, model.usesSsh());
+        list.show(model.resultProperty().get(), isChecking, model.usesTunnel());
         Nodes.show(list, (isChecking || isDone) && !fields.isExpanded());
         Nodes.show(cancelCheck, isChecking);
         Nodes.show(anyway, model.accessIgnoringFindings().isPresent());

@@ -1,5 +1,7 @@
 package io.e3fx.app.connect;
 
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.connect.EtcdctlOptions.Option;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
@@ -15,11 +17,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -31,7 +35,7 @@ import javafx.scene.layout.VBox;
 final class ConnectFields extends VBox {
 
     private final Controls ui;
-    private final TextField address = new TextField();
+    private final TextField address;
     private final TextField name = new TextField();
     private final TextField group = new TextField();
     private final ComboBox<Connection.Kind> kind;
@@ -46,14 +50,27 @@ final class ConnectFields extends VBox {
     private final PasswordField keyPassword = new PasswordField();
     private final CheckBox unchecked = new CheckBox();
     private final TextField ssh = new TextField();
+    private final TextField command = new TextField();
+    private final TextField metrics = new TextField();
+    private final ComboBox<ConnectForm.Location> location;
     private final TextField start = new TextField();
     private final ComboBox<Character> separator;
     private final TextArea mapping = new FormArea();
     private final Map<WriteCaution, CheckBox> cautions = new EnumMap<>(WriteCaution.class);
     private final ToggleButton more = new ToggleButton();
 
-    ConnectFields(Texts texts) {
+    /** {@code onCommand} receives a pasted etcdctl command. */
+    ConnectFields(Texts texts, Consumer<String> onCommand) {
         ui = new Controls(texts, "connect");
+        address = new AddressField(onCommand);
+        location = ui.choice("location", List.of(ConnectForm.Location.values()));
+        MenuButton presets = ui.named("fill", new MenuButton(), Styles.SMALL);
+        presets.getItems()
+                .add(Nodes.menuItem(ui.text("fill.clipboard"), () -> onCommand.accept(AddressField.clipboard())));
+        for (Preset preset : Preset.values()) {
+            presets.getItems().add(Nodes.menuItem(preset.title, () -> fill(preset)));
+        }
+
         Controls saved = new Controls(texts, "connection");
         kind = saved.choice("kind", List.of(Connection.Kind.values()));
         colour = saved.choice("colour", List.of(Connection.Colour.values()));
@@ -86,8 +103,9 @@ final class ConnectFields extends VBox {
                 RequestDialog.field(ui.text("ca"), ca),
                 RequestDialog.field(ui.text("certificate"), certificate),
                 RequestDialog.field(ui.text("key"), key),
-                ui.field("key.password", keyPassword),
+                row(ui.field("key.password", keyPassword), ui.field("metrics", metrics)),
                 ui.named("unchecked", unchecked),
+                ui.field("command", command),
                 ui.field("mapping", mapping),
                 note("mapping.remark"));
         getStyleClass().add("connect-details");
@@ -97,7 +115,8 @@ final class ConnectFields extends VBox {
                         note("hint"),
                         row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
                         cautions(),
-                        ui.named("more", more, "flat", "connect-more"),
+                        Nodes.row(
+                                "connect-row", ui.named("more", more, "flat", "connect-more"), Nodes.spacer(), presets),
                         Nodes.shownWhen(details, more.selectedProperty()));
         address.setId("address");
     }
@@ -138,6 +157,44 @@ final class ConnectFields extends VBox {
         mapping.requestFocus();
     }
 
+    private void fill(Preset preset) {
+        fill(preset.options());
+        // A tunnel command may not forward that port, and another etcd could be listening there.
+        metrics.setText(command.getText().isBlank() ? Preset.METRICS_URL : "");
+        if (location.getValue() == ConnectForm.Location.LOCAL) {
+            location.setValue(ConnectForm.Location.SSH);
+        }
+    }
+
+    /** Applies the options. New endpoints reset the others, so that no credentials go to the wrong cluster. */
+    void fill(Map<Option, String> options) {
+        Map<Option, TextField> inputs = Map.of(
+                Option.ENDPOINTS,
+                address,
+                Option.CACERT,
+                ca.typed(),
+                Option.CERT,
+                certificate.typed(),
+                Option.KEY,
+                key.typed(),
+                Option.USER,
+                user,
+                Option.PASSWORD,
+                password);
+        if (options.containsKey(Option.ENDPOINTS) || EtcdctlOptions.areIn(address.getText())) {
+            inputs.values().forEach(TextField::clear);
+            List.of(keyPassword, metrics).forEach(TextField::clear);
+            unchecked.setSelected(false);
+            api.setValue(Optional.empty());
+        }
+        inputs.forEach((option, input) -> input.setText(options.getOrDefault(option, input.getText())));
+        Optional.ofNullable(options.get(Option.SKIP_VERIFY))
+                .ifPresent(value -> unchecked.setSelected(value.matches("(?i)1|t|true")));
+        Optional.ofNullable(options.get(Option.API))
+                .ifPresent(value -> api.setValue(Optional.of(value.equals("2") ? ApiVersion.V2 : ApiVersion.V3)));
+        setExpanded(true);
+    }
+
     void show(Connection connection) {
         ConnectForm form = connection.form();
         name.setText(connection.name());
@@ -149,6 +206,9 @@ final class ConnectFields extends VBox {
         address.setText(form.addresses());
         user.setText(form.user());
         ssh.setText(form.ssh());
+        command.setText(form.command());
+        metrics.setText(form.metrics());
+        location.setValue(form.files().location());
         password.setText(form.password());
         ca.typed().setText(form.files().ca());
         certificate.typed().setText(form.files().certificate());
@@ -180,7 +240,8 @@ final class ConnectFields extends VBox {
                                 certificate.typed().getText(),
                                 key.typed().getText(),
                                 keyPassword.getText(),
-                                unchecked.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON),
+                                unchecked.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
+                                location.getValue()),
                         mapping.getText(),
                         start.getText(),
                         cautions.entrySet().stream()
@@ -188,7 +249,9 @@ final class ConnectFields extends VBox {
                                 .map(Map.Entry::getKey)
                                 .collect(Collectors.toSet()),
                         separator.getValue(),
-                        ssh.getText()));
+                        ssh.getText(),
+                        command.getText(),
+                        metrics.getText()));
     }
 
     private HBox cautions() {
@@ -201,7 +264,12 @@ final class ConnectFields extends VBox {
                 kind.setValue(Connection.Kind.OTHER);
             }
         });
-        return Nodes.row("connect-cautions", caution(WriteCaution.READ_ONLY), production);
+        return Nodes.row(
+                "connect-cautions",
+                caution(WriteCaution.READ_ONLY),
+                production,
+                Nodes.spacer(),
+                Nodes.shownWhen(location, ssh.textProperty().isNotEmpty()));
     }
 
     private CheckBox caution(WriteCaution caution) {

@@ -3,14 +3,19 @@ package io.e3fx.app.connect;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ssh.ProcessTunnel;
+import io.e3fx.app.ssh.RemoteFiles;
+import io.e3fx.app.ssh.Route;
 import io.e3fx.app.ssh.SshHost;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.TunnelException;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -18,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The unparsed input of the Connect dialog. Immutable; {@code toString} omits the password.
@@ -29,6 +35,8 @@ import java.util.Set;
  * @param start the directory to show, or empty for all keys
  * @param separator the character between the segments of a key
  * @param ssh the SSH host, or empty for a direct connection
+ * @param command the tunnel command; may be empty
+ * @param metrics the URL of a separate metrics listener; may be empty
  */
 public record ConnectForm(
         String addresses,
@@ -39,13 +47,20 @@ public record ConnectForm(
         String start,
         Set<WriteCaution> cautions,
         char separator,
-        String ssh) {
+        String ssh,
+        String command,
+        String metrics) {
 
     public ConnectForm {
         ssh = ssh.strip();
+        command = command.strip();
+        metrics = metrics.strip();
+        if (ssh.isEmpty()) {
+            files = new Files(files.ca(), files.certificate(), files.key(), files.password(), files.check());
+        }
     }
 
-    /** A form without an SSH host. */
+    /** A form without a tunnel. */
     public ConnectForm(
             String addresses,
             String user,
@@ -55,7 +70,7 @@ public record ConnectForm(
             String start,
             Set<WriteCaution> cautions,
             char separator) {
-        this(addresses, user, password, files, mapping, start, cautions, separator, "");
+        this(addresses, user, password, files, mapping, start, cautions, separator, "", "", "");
     }
 
     /**
@@ -67,13 +82,20 @@ public record ConnectForm(
      * @param password the password of the private key
      * @param check whether the server's certificate is verified
      */
-    public record Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
+    public record Files(
+            String ca, String certificate, String key, String password, TlsFiles.Check check, Location location) {
+
+        public Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
+            this(ca, certificate, key, password, check, Location.LOCAL);
+        }
+
         public static Files none() {
             return new Files("", "", "", "", TlsFiles.Check.ON);
         }
 
-        static Files of(TlsFiles files) {
-            return new Files(text(files.trustedCa()), text(files.certificate()), text(files.key()), "", files.check());
+        static Files of(TlsFiles files, Location location) {
+            return new Files(
+                    text(files.trustedCa()), text(files.certificate()), text(files.key()), "", files.check(), location);
         }
 
         private static String text(Optional<Path> file) {
@@ -86,12 +108,25 @@ public record ConnectForm(
         }
     }
 
-    /** A part of the form that can be invalid. */
+    /** Where the TLS files are read. */
+    public enum Location {
+        LOCAL,
+        SSH,
+        SUDO
+    }
+
+    /** What is invalid in the form. */
     public enum Field {
         ADDRESS,
         USER,
         TLS,
         SSH,
+        COMMAND,
+        TWO_TUNNELS,
+        FORWARDED_ADDRESS,
+        METRICS,
+        PASTED_SYNTAX,
+        PASTED_OPTION,
         MAPPING
     }
 
@@ -125,12 +160,14 @@ public record ConnectForm(
                 addresses,
                 user,
                 userPassword,
-                new Files(files.ca(), files.certificate(), files.key(), keyPassword, files.check()),
+                new Files(files.ca(), files.certificate(), files.key(), keyPassword, files.check(), files.location()),
                 mapping,
                 start,
                 cautions,
                 separator,
-                ssh);
+                ssh,
+                command,
+                metrics);
     }
 
     /** Whether the form has a user name but no password. */
@@ -142,33 +179,62 @@ public record ConnectForm(
      * Parses the form into connection settings. Reads the TLS files, so do not call it on the FX thread.
      *
      * @throws InvalidFieldException if a field is invalid
+     * @throws TunnelException if the TLS files are on the SSH host and cannot be fetched
      */
-    public ConnectionSettings access(SshTunnels tunnels) throws InvalidFieldException {
+    public ConnectionSettings access(Tunnels tunnels)
+            throws InvalidFieldException, TunnelException, InterruptedException {
+        if (!command.isEmpty()) {
+            if (!ssh.isEmpty()) {
+                throw new InvalidFieldException(Field.TWO_TUNNELS, "");
+            }
+            ConnectionSettings access = parse(TlsFiles.Source.LOCAL);
+            return access.through(tunnels.to(TunnelCommand.parse(command, access.endpoints())));
+        }
         if (ssh.isEmpty()) {
-            return direct();
+            return access();
         }
         if (!SshHost.isValid(ssh)) {
             throw new InvalidFieldException(Field.SSH, ssh);
         }
-        return direct().through(tunnels.to(new SshHost(ssh)));
+        List<String> paths = Stream.of(files.ca(), files.certificate(), files.key())
+                .filter(path -> !path.isBlank())
+                .map(ConnectForm::remotePath)
+                .distinct()
+                .toList();
+        if (files.location() == Location.LOCAL || paths.isEmpty()) {
+            return parse(TlsFiles.Source.LOCAL).through(tunnels.to(new SshHost(ssh)));
+        }
+        RemoteFiles remote = new RemoteFiles(paths, files.location() == Location.SUDO);
+        ProcessTunnel tunnel = tunnels.to(new Route.Ssh(new SshHost(ssh), remote));
+        try (var _ = tunnel.hold()) {
+            TunnelException.check(tunnel.open());
+            return parse(file -> tunnel.file(remotePath(file.toString()))).through(tunnel);
+        }
     }
 
-    /** Parses a form that has no SSH host. */
+    /** Gives the same result before and after a conversion to {@link Path}, also on Windows. */
+    private static String remotePath(String path) {
+        return path.strip().replaceAll("[/\\\\]+", "/");
+    }
+
+    /** Parses a form that has no tunnel. */
     public ConnectionSettings access() throws InvalidFieldException {
-        if (!ssh.isEmpty()) {
+        if (!ssh.isEmpty() || !command.isEmpty()) {
             throw new IllegalStateException("the connection needs a tunnel");
         }
-        return direct();
+        return parse(TlsFiles.Source.LOCAL);
     }
 
-    /** Returns the URLs, followed by the SSH host through which they are reached, if any. */
-    String withSshHost(String urls) {
-        return ssh.isEmpty() ? urls : urls + " (ssh " + ssh + ")";
+    /** Returns the URLs, followed by the tunnel through which they are reached, if any. */
+    String withTunnel(String urls) {
+        String tunnel = ssh.isEmpty() ? command : "ssh " + ssh;
+        return tunnel.isEmpty() ? urls : urls + " (" + tunnel + ")";
     }
 
-    private ConnectionSettings direct() throws InvalidFieldException {
+    private ConnectionSettings parse(TlsFiles.Source source) throws InvalidFieldException {
         try {
-            TlsFiles tls = new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
+            TlsFiles tls =
+                    new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check(), source);
             List<Endpoint> endpoints = endpoints(tls);
             Optional<Credentials> credentials = credentials();
             AddressMap map = parseMapping(mapping, tls);
@@ -184,7 +250,7 @@ public record ConnectForm(
                     separator);
             // The v2 API supports only slashes, so any other separator implies v3.
             ApiVersion api = separator == TreePath.SLASH ? ApiVersion.V2 : ApiVersion.V3;
-            return access.startingAt(access.with(api).path(start));
+            return access.startingAt(access.with(api).path(start)).withMetricsUrl(metricsUrl());
         } catch (IOException | InvalidPathException e) {
             throw new InvalidFieldException(Field.TLS, String.valueOf(e.getMessage()));
         }
@@ -208,6 +274,17 @@ public record ConnectForm(
             return Endpoint.parseList(addresses, tls.isConfigured());
         } catch (IllegalArgumentException e) {
             throw new InvalidFieldException(Field.ADDRESS, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<URI> metricsUrl() throws InvalidFieldException {
+        try {
+            return Optional.of(metrics)
+                    .filter(url -> !url.isEmpty())
+                    .map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics/?$", ""))
+                            .uri());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidFieldException(Field.METRICS, String.valueOf(e.getMessage()));
         }
     }
 
@@ -241,7 +318,8 @@ public record ConnectForm(
         return new AddressMap(reachable);
     }
 
-    private static Optional<Path> path(String text) {
-        return text.isBlank() ? Optional.empty() : Optional.of(Path.of(text.strip()));
+    private Optional<Path> path(String text) {
+        String path = files.location() == Location.LOCAL ? TunnelCommand.expandHome(text.strip()) : text.strip();
+        return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path));
     }
 }

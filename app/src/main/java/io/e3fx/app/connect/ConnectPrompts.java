@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
@@ -32,12 +33,36 @@ public final class ConnectPrompts {
         PasswordField password = new PasswordField();
         password.setId("ask-password");
         new Form(owner, Icon.CONNECT, texts, "connection.ask", form.user())
-                .paragraph(texts.get("connection.ask." + reason, form.withSshHost(form.addresses())))
+                .paragraph(texts.get("connection.ask." + reason, form.withTunnel(form.addresses())))
                 .input(texts.get("connect.password"), password)
                 .ask(
                         () -> connection.with(
                                 form.with(password.getText(), form.files().password())),
                         closed);
+    }
+
+    /** Runs {@code allowed} once the user has agreed to all commands in the connections, or at once if there are none. */
+    public static void confirmImport(Window owner, List<Connection> imported, Texts texts, Runnable allowed) {
+        List<String> commands = new ArrayList<>();
+        for (Connection connection : imported) {
+            ConnectForm form = connection.form();
+            if (!form.command().isEmpty()) {
+                commands.add(form.command());
+            }
+            ConnectForm.Files files = form.files();
+            if (files.location() != ConnectForm.Location.LOCAL) {
+                String cat = files.location() == ConnectForm.Location.SUDO ? "sudo -n cat" : "cat";
+                commands.add(String.join(" ", "ssh", form.ssh(), cat, files.ca(), files.certificate(), files.key()));
+            }
+        }
+        if (commands.isEmpty()) {
+            allowed.run();
+            return;
+        }
+        Form form = new Form(owner, Icon.WARNING, texts, "connections.commands", commands.size());
+        commands.forEach(command -> form.add(Nodes.paragraph("$ " + command, "dialog-path")));
+        form.widen();
+        form.explicit().cautious().confirm(allowed);
     }
 
     /** Shows each prompt above the window, or above its open dialog. */

@@ -5,8 +5,9 @@ import io.e3fx.app.session.check.CheckStep;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.ssh.SshTunnel;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.ProcessTunnel;
+import io.e3fx.app.ssh.TunnelException;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
@@ -36,18 +37,18 @@ public final class ConnectViewModel implements AutoCloseable {
 
     private final Background background;
     private final Environment environment;
-    private final SshTunnels tunnels;
+    private final Tunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
     private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
     private int run;
-    private boolean usesSsh;
-    private SshTunnel.Hold tunnel = () -> {};
+    private boolean usesTunnel;
+    private ProcessTunnel.Hold tunnel = () -> {};
     private Optional<ConnectionSettings> checked = Optional.empty();
 
-    public ConnectViewModel(Background background, Environment environment, SshTunnels tunnels) {
+    public ConnectViewModel(Background background, Environment environment, Tunnels tunnels) {
         this.tunnels = tunnels;
         this.background = background;
         this.environment = environment;
@@ -70,7 +71,7 @@ public final class ConnectViewModel implements AutoCloseable {
     public void check(ConnectForm form, Consumer<? super ConnectionSettings> usable) {
         cancel();
         int runId = ++run;
-        usesSsh = !form.ssh().isEmpty();
+        usesTunnel = !form.ssh().isEmpty() || !form.command().isEmpty();
         checked = Optional.empty();
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
@@ -78,9 +79,9 @@ public final class ConnectViewModel implements AutoCloseable {
         running = background.runInterruptibly(() -> checkNow(form, runId), outcome -> finish(outcome, usable));
     }
 
-    /** Whether the last check has an SSH step. */
-    boolean usesSsh() {
-        return usesSsh;
+    /** Whether the last check has a tunnel step. */
+    boolean usesTunnel() {
+        return usesTunnel;
     }
 
     public void cancel() {
@@ -121,6 +122,7 @@ public final class ConnectViewModel implements AutoCloseable {
     private record Outcome(Optional<ConnectionSettings> access, CheckResult result, Optional<FieldError> fieldError) {}
 
     private Outcome checkNow(ConnectForm form, int runId) throws InterruptedException {
+        long startNanos = environment.scheduler().nanoTime();
         try {
             ConnectionSettings access = form.access(tunnels).in(environment);
             Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, runId));
@@ -128,6 +130,10 @@ public final class ConnectViewModel implements AutoCloseable {
                     Optional.of(access),
                     new ConnectionCheck(access, environment.scheduler(), progress).run(),
                     Optional.empty());
+        } catch (TunnelException e) {
+            var failed = new CheckResult.Step.Failed(
+                    environment.scheduler().since(startNanos), new ConnectionFinding.Ssh(e.failure()));
+            return new Outcome(Optional.empty(), CheckResult.NOTHING.with(CheckStep.SSH, failed), Optional.empty());
         } catch (ConnectForm.InvalidFieldException e) {
             return new Outcome(
                     Optional.empty(),

@@ -2,9 +2,12 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ssh.RemoteFiles;
+import io.e3fx.app.ssh.Route;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import java.net.URI;
 import java.util.Optional;
 
 /**
@@ -66,16 +69,25 @@ public record Connection(
     public Connection with(ConnectionSettings access) {
         // In v2 mode the settings always report a slash, so switch to v3 to get the user's separator.
         ConnectionSettings typed = access.with(ApiVersion.V3);
+        Route route = access.route().orElse(null);
+        ConnectForm.Location location = route instanceof Route.Ssh(var _, RemoteFiles files)
+                        && !files.paths().isEmpty()
+                ? (files.usesSudo() ? ConnectForm.Location.SUDO : ConnectForm.Location.SSH)
+                : ConnectForm.Location.LOCAL;
         ConnectForm now = new ConnectForm(
                 String.join(",", access.addressTexts()),
                 access.credentials().map(Credentials::user).orElse(""),
                 "",
-                access.tls().map(tls -> ConnectForm.Files.of(tls.files())).orElseGet(ConnectForm.Files::none),
+                access.tls()
+                        .map(tls -> ConnectForm.Files.of(tls.files(), location))
+                        .orElseGet(ConnectForm.Files::none),
                 ConnectForm.lines(access.addresses().reachable()),
                 typed.start().isRoot() ? "" : typed.start().toString(),
                 access.cautions(),
                 typed.separator(),
-                access.sshHost().map(SshHost::text).orElse(""));
+                access.sshHost().map(SshHost::text).orElse(""),
+                route instanceof Route.Command command ? command.line() : "",
+                access.metricsUrl().map(URI::toString).orElse(""));
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 

@@ -83,6 +83,7 @@ public final class Connections {
         return List.of(
                 form.addresses(),
                 form.ssh(),
+                form.command(),
                 form.user(),
                 form.start(),
                 form.cautions().contains(WriteCaution.READ_ONLY));

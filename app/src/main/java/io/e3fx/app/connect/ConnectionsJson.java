@@ -30,8 +30,25 @@ public final class ConnectionsJson {
     private static final String LIST = "connections";
     private static final String READ_ONLY = "readOnly";
 
-    private static final Set<String> TEXT_FIELDS =
-            Set.of("name", "group", "addresses", "user", "ca", "certificate", "key", "mapping", "start", "ssh");
+    private static final Set<String> TEXT_FIELDS = Set.of(
+            "name",
+            "group",
+            "addresses",
+            "user",
+            "ca",
+            "certificate",
+            "key",
+            "mapping",
+            "start",
+            "ssh",
+            "command",
+            "metrics");
+
+    /**
+     * Precedes the addresses of a connection with a tunnel command or remote TLS files. Earlier releases ignore those
+     * fields and would connect to whatever listens on the local port; this makes them reject the address instead.
+     */
+    private static final String GUARD = "needs-tunnel://";
 
     /** The fields that accept only certain values, mapped to those values. */
     private static final Map<String, List<?>> CHOICES = Map.of(
@@ -43,6 +60,8 @@ public final class ConnectionsJson {
             words(ApiVersion.values()),
             "passwords",
             words(Secrets.values()),
+            "tlsFiles",
+            words(ConnectForm.Location.values()),
             "check",
             words(TlsFiles.Check.values()),
             "separator",
@@ -103,6 +122,10 @@ public final class ConnectionsJson {
         if (!ssh.isEmpty() && !SshHost.isValid(ssh)) {
             expected.add("ssh: \"[user@]host[:port]\"");
         }
+        // The user must be able to read the command before allowing it.
+        if (!json.text("command").matches("[^\\p{C}\\p{Zl}\\p{Zp}]{0,1000}")) {
+            expected.add("command: \"program argument\u2026\"");
+        }
         if (!unknown.isEmpty()) {
             throw new InvalidFileException(Fault.UNKNOWN_FIELDS, name, String.join(", ", unknown));
         }
@@ -114,6 +137,8 @@ public final class ConnectionsJson {
     /** Converts one connection, omitting empty fields. */
     public static JsonObject json(Connection connection) {
         ConnectForm form = connection.form();
+        boolean hasLocalFiles = form.files().location() == ConnectForm.Location.LOCAL;
+        String guard = hasLocalFiles && form.command().isEmpty() ? "" : GUARD;
         return JsonObject.EMPTY
                 .with("name", nonEmpty(connection.name()))
                 .with("group", nonEmpty(connection.group()))
@@ -121,8 +146,11 @@ public final class ConnectionsJson {
                 .with("colour", connection.colour())
                 .with("api", connection.api())
                 .with("passwords", connection.secrets())
-                .with("addresses", nonEmpty(form.addresses()))
+                .with("addresses", nonEmpty(guard + form.addresses()))
                 .with("ssh", nonEmpty(form.ssh()))
+                .with("command", nonEmpty(form.command()))
+                .with("metrics", nonEmpty(form.metrics()))
+                .with("tlsFiles", hasLocalFiles ? JsonObject.NULL : form.files().location())
                 .with("user", nonEmpty(form.user()))
                 .with("ca", nonEmpty(form.files().ca()))
                 .with("certificate", nonEmpty(form.files().certificate()))
@@ -155,6 +183,10 @@ public final class ConnectionsJson {
         if (kind == Kind.PRODUCTION) {
             cautions.add(WriteCaution.PRODUCTION);
         }
+        ConnectForm.Location location =
+                value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
+        // If an earlier release has saved the connection without its tunnel, the address must stay invalid.
+        boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
         return new Connection(
                 json.text("name"),
                 json.text("group"),
@@ -163,7 +195,7 @@ public final class ConnectionsJson {
                 value(ApiVersion.values(), json.text("api")),
                 value(Secrets.values(), json.text("passwords")).orElse(Secrets.ASKED),
                 new ConnectForm(
-                        json.text("addresses"),
+                        hasTunnel ? json.text("addresses").replace(GUARD, "") : json.text("addresses"),
                         json.text("user"),
                         "",
                         new ConnectForm.Files(
@@ -172,14 +204,17 @@ public final class ConnectionsJson {
                                 json.text("key"),
                                 "",
                                 value(TlsFiles.Check.values(), json.text("check"))
-                                        .orElse(TlsFiles.Check.ON)),
+                                        .orElse(TlsFiles.Check.ON),
+                                location),
                         json.text("mapping"),
                         json.text("start"),
                         cautions,
                         separator.length() == 1 && TreePath.SEPARATORS.contains(separator)
                                 ? separator.charAt(0)
                                 : TreePath.SLASH,
-                        json.text("ssh")));
+                        json.text("ssh"),
+                        json.text("command"),
+                        json.text("metrics")));
     }
 
     private static List<String> words(Enum<?>[] values) {

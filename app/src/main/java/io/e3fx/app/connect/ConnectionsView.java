@@ -94,7 +94,7 @@ public final class ConnectionsView extends VBox {
                             "connection-kind",
                             "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
         }
-        VBox lines = new VBox(name, Nodes.label(connection.form().withSshHost(first), "connection-address"));
+        VBox lines = new VBox(name, Nodes.label(connection.form().withTunnel(first), "connection-address"));
         HBox words = Nodes.row(
                 "connection-words",
                 connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()),
@@ -103,7 +103,7 @@ public final class ConnectionsView extends VBox {
         open.setGraphic(words);
         open.setId("connection-" + connection.name());
         open.setAccessibleText(texts.get(
-                "connection.open", connection.name(), connection.form().withSshHost(addresses)));
+                "connection.open", connection.name(), connection.form().withTunnel(addresses)));
 
         open.setAlignment(Pos.CENTER_LEFT);
         open.setMaxWidth(Double.MAX_VALUE);

@@ -1,7 +1,7 @@
 package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.ConnectionFinding;
-import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import java.time.ZoneId;
@@ -26,7 +26,7 @@ final class FindingText {
 
     String describe(ConnectionFinding finding) {
         return switch (finding) {
-            case ConnectionFinding.Ssh(SshFailure f) -> f.describe(texts::get);
+            case ConnectionFinding.Ssh(TunnelFailure f) -> f.describe(texts::get);
             case ConnectionFinding.NotForwarded f -> texts.get("check.notForwarded", f.address());
             case ConnectionFinding.UnknownHost f -> texts.get("check.unknownHost", f.host());
             case ConnectionFinding.Refused f -> texts.get("check.refused", f.address());

@@ -50,7 +50,7 @@ public final class KeychainPasswords {
     }
 
     private static String user(ConnectForm form) {
-        return form.user() + " at " + form.withSshHost(form.addresses());
+        return form.user() + " at " + form.withTunnel(form.addresses());
     }
 
     private static String key(ConnectForm form) {

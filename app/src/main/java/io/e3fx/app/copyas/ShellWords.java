@@ -37,6 +37,7 @@ public final class ShellWords {
     private boolean isInWord;
     private boolean isRedirected;
     private boolean isFileNext;
+    private boolean isList;
     private int at;
 
     private ShellWords(String line) {
@@ -55,6 +56,13 @@ public final class ShellWords {
     /** Like {@link #split(String)}, but skips a comment, and also stops at a line break or a here-document. */
     public static Command splitLine(String text) throws UnsupportedSyntaxException {
         return new ShellWords(text).split(true);
+    }
+
+    /** Like {@link #splitLine}, but also stops at {@code ;} and {@code &&}. */
+    public static Command splitList(String text) throws UnsupportedSyntaxException {
+        ShellWords words = new ShellWords(text);
+        words.isList = true;
+        return words.split(true);
     }
 
     private Command split(boolean isOneLine) throws UnsupportedSyntaxException {
@@ -83,7 +91,9 @@ public final class ShellWords {
             at = (line + '\n').indexOf('\n', at);
             return true;
         }
-        return line.charAt(at) == '\n' || line.startsWith("<<", at);
+        return line.charAt(at) == '\n'
+                || line.startsWith("<<", at)
+                || (isList && (line.charAt(at) == ';' || line.startsWith("&&", at)));
     }
 
     private boolean isPipe() {

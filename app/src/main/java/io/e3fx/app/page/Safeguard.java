@@ -45,7 +45,7 @@ public final class Safeguard {
     public Safeguard(ShownCluster cluster, Availability availability, PageContext context, PageHost host) {
 
         this.address = cluster.session().access().endpoints().getFirst().authority()
-                + cluster.session().access().sshSuffix();
+                + cluster.session().access().tunnelSuffix();
         this.cluster = cluster;
         this.context = context;
         this.host = host;

@@ -21,7 +21,7 @@ import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.session.requests.RequestLog;
-import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.ClientLimits;
@@ -81,8 +81,8 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final List<Runnable> loops;
     private final EtcdWriteProbe writeProbe;
     private final MemberProbes probes;
-    private final SshTunnel.Hold tunnel;
     private volatile Map<Endpoint, ObservedState> memberStates = Map.of();
+    private final ProcessTunnel.Hold tunnel;
 
     /**
      * Creates a session, which does not connect until {@link #start()}. Listeners are called on the session's threads.
@@ -165,8 +165,8 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** The stored ID of one of this cluster's keyspaces. */
     Optional<String> clusterId(ApiVersion api) {
-        // Include the SSH host, because clusters started with the same flags have the same ID even on different hosts.
-        String host = access.sshHost().map(ssh -> "-" + ssh.digest()).orElse("");
+        // Include the tunnel, because clusters started with the same flags have the same ID even on different hosts.
+        String host = access.route().map(route -> "-" + route.digest()).orElse("");
         return cluster.id().map(id -> api == ApiVersion.V2 ? id + host : id + host + "-" + api);
     }
 

@@ -12,8 +12,8 @@ import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.ssh.SshFailure;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.TunnelException;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.File;
@@ -33,7 +33,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final BiConsumer<ConnectionSettings, Connection> show;
-    private final SshTunnels tunnels;
+    private final Tunnels tunnels;
     private final KeychainPasswords passwords = new KeychainPasswords();
 
     /**
@@ -50,11 +50,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
-        this.tunnels = new SshTunnels(
+        this.tunnels = new Tunnels(
                 ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
     }
 
-    /** Stops all SSH tunnels. */
+    /** Stops all tunnels. */
     void close() {
         tunnels.close();
     }
@@ -100,8 +100,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         fill(
                 pages.getFirst(),
                 filled -> filled.ifPresentOrElse(
-                        ready -> context.background().run(() -> access(ready), access -> {
-                            access.ifPresentOrElse(now -> show.accept(now, ready), () -> warnOfFiles(ready));
+                        ready -> context.background().run(() -> restore(ready), outcome -> {
+                            outcome.run();
                             next.run();
                         }),
                         next));
@@ -159,10 +159,10 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private Runnable read(Path file) {
         try {
             List<Connection> imported = ConnectionsJson.parse(UserFiles.text(file));
-            return () -> {
+            return () -> ConnectPrompts.confirmImport(host.window(), imported, context.texts(), () -> {
                 settingsStore.connectionsProperty().set(Connections.join(all(), imported));
                 host.toast(text("connections.taken", imported.size()));
-            };
+            });
         } catch (InvalidFileException invalid) {
             String problem = text("file.fault." + invalid.fault(), invalid.arguments());
             return () -> host.warn(text("connections.notTaken", file, problem));
@@ -205,36 +205,50 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     /** Connects and finds the API to show. Returns what to do next on the FX thread. */
     private Runnable search(Connection connection) throws InterruptedException {
         Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
-        ConnectionSettings access = access(connection).orElse(null);
-        if (access == null) {
-            return check;
-        }
-        try (var _ = access.hold()) {
-            Optional<SshFailure> failure =
-                    access.ssh().isPresent() ? access.ssh().get().open() : Optional.empty();
-            if (failure.isPresent()) {
-                // Show the error instead of running the connection check, which would repeat the SSH login and its
-                // prompts.
-                return () -> host.warn(
-                        failure.get().describe(this::text),
-                        text("connect.options"),
-                        () -> dialog(nameOf(connection)).show(connection));
+        try {
+            ConnectionSettings access = access(connection);
+            try (var _ = access.hold()) {
+                if (access.via().isPresent()) {
+                    TunnelException.check(access.via().get().open());
+                }
+                return ApiSearch.of(access)
+                        .map(api -> access.with(connection.api().orElse(api)))
+                        .<Runnable>map(found -> () -> show.accept(found, connection))
+                        .orElse(check);
             }
-            return ApiSearch.of(access)
-                    .map(api -> access.with(connection.api().orElse(api)))
-                    .<Runnable>map(found -> () -> show.accept(found, connection))
-                    .orElse(check);
+        } catch (ConnectForm.InvalidFieldException _) {
+            return check;
+        } catch (TunnelException e) {
+            return () -> warnOfTunnel(connection, e);
         }
     }
 
-    /** Returns empty if the connection is invalid, for example because its TLS files are unreadable. */
-    private Optional<ConnectionSettings> access(Connection connection) {
+    private Runnable restore(Connection connection) {
         try {
-            ConnectionSettings access = connection.form().access(tunnels).in(context.environment());
-            return Optional.of(connection.api().map(access::with).orElse(access));
+            ConnectionSettings access = access(connection);
+            return () -> show.accept(access, connection);
         } catch (ConnectForm.InvalidFieldException _) {
-            return Optional.empty();
+            return () -> warnOfFiles(connection);
+        } catch (TunnelException e) {
+            return () -> warnOfTunnel(connection, e);
+        } catch (InterruptedException _) {
+            // The app is exiting.
+            return () -> {};
         }
+    }
+
+    private ConnectionSettings access(Connection connection)
+            throws ConnectForm.InvalidFieldException, TunnelException, InterruptedException {
+        ConnectionSettings access = connection.form().access(tunnels).in(context.environment());
+        return connection.api().map(access::with).orElse(access);
+    }
+
+    /** Does not run the connection check, which would repeat the SSH login and its prompts. */
+    private void warnOfTunnel(Connection connection, TunnelException e) {
+        host.warn(
+                e.failure().describe(this::text),
+                text("connect.options"),
+                () -> dialog(nameOf(connection)).show(connection));
     }
 
     private void warnOfFiles(Connection connection) {

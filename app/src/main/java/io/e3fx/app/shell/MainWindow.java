@@ -160,7 +160,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private void openRemote(ConnectionSettings found, Connection from) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
         // Do not add SSH connections to the recent addresses, because those are reopened without a tunnel.
-        if (from.name().isEmpty() && access.ssh().isEmpty()) {
+        if (from.name().isEmpty() && access.via().isEmpty()) {
             settingsStore.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(settingsStore.settings().clusters().recent());
         }

@@ -116,8 +116,9 @@ final class StatusLine {
                 .map(from -> texts.get("status.endpoint", cluster.memberName(from), from))
                 .map(text -> cluster.session()
                         .access()
-                        .ssh()
-                        .map(tunnel -> texts.get("status.viaSsh", text, tunnel.host()))
+                        .via()
+                        .map(tunnel ->
+                                texts.get("status.viaSsh", text, tunnel.route().name()))
                         .orElse(text))
                 .orElse(""));
     }

@@ -2,9 +2,11 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.connect.AddressField;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
+import io.e3fx.app.connect.EtcdctlOptions;
 import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
@@ -59,7 +61,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final LocalClusters clusters;
     private final LocalCommands local;
     private final HBox cards = new HBox();
-    private final CustomTextField address = new CustomTextField();
+    private final CustomTextField address = new AddressField(this::connectTo);
     private final Button connect;
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
@@ -256,6 +258,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     private void connectTo(String text) {
+        if (EtcdctlOptions.areIn(text)) {
+            address.clear();
+            connecting.showOptions(text);
+            return;
+        }
         try {
             var _ = Endpoint.parseList(text);
         } catch (IllegalArgumentException invalid) {

@@ -1,36 +1,26 @@
 package io.e3fx.app.ssh;
 
-import io.e3fx.app.ssh.SshFailure.Kind;
-import java.io.BufferedReader;
+import io.e3fx.app.ssh.TunnelFailure.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
-/** One {@code ssh -N -D} process, from its start to its exit. Used once, by one thread; interruption stops the process. */
-final class SshAttempt {
+/** Runs {@code ssh -D}. */
+final class SshAttempt implements Attempt {
 
     /** Used instead of ssh's ConnectTimeout, which keeps running while the user answers a jump host's prompt. */
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(60);
-
-    private static final int MAX_LINES = 20;
-
-    /**
-     * A shell script that stops ssh when the app's end of the pipe closes, even if the app was killed with SIGKILL. It
-     * is needed because {@code ssh -N} ignores its standard input.
-     */
-    private static final String WATCHDOG = "trap '' INT HUP; read -r line; kill \"$1\"; rm -r \"$2\"";
 
     /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
     private static final List<String> OVERRIDES = List.of(
@@ -51,17 +41,21 @@ final class SshAttempt {
             "RemoteCommand=none",
             "RequestTTY=no",
             "Tunnel=no",
+            // The command that prints remote files needs an open standard input, and no access to this machine.
+            "StdinNull=no",
+            "ForwardAgent=no",
+            "ForwardX11=no",
             // The app parses ssh's output, so the log level must be fixed.
             "LogLevel=INFO",
             "LogVerbose=none");
 
     private final List<String> program;
-    private final SshHost host;
+    private final Route.Ssh route;
     private final SshPrompt.Handler prompts;
-    private final Consumer<InetSocketAddress> onReady;
+    private final BiConsumer<Proxy, Map<String, byte[]>> onReady;
     private final String readyLine = "ready-" + UUID.randomUUID();
 
-    private final List<String> lastLines = new ArrayList<>();
+    private final RemoteFiles.Transfer transfer;
     private boolean hasPrompted;
     private boolean isReady;
 
@@ -71,77 +65,73 @@ final class SshAttempt {
      */
     private boolean needsIpv4;
 
-    /** {@code onReady} receives the address of the SOCKS proxy after the login. */
-    SshAttempt(List<String> program, SshHost host, SshPrompt.Handler prompts, Consumer<InetSocketAddress> onReady) {
+    /** {@code onReady} receives the SOCKS proxy and the remote files after the login. */
+    SshAttempt(
+            List<String> program,
+            Route.Ssh route,
+            SshPrompt.Handler prompts,
+            BiConsumer<Proxy, Map<String, byte[]>> onReady) {
         this.program = program;
-        this.host = host;
+        this.route = route;
+        this.transfer = route.files().new Transfer();
         this.prompts = prompts;
         this.onReady = onReady;
     }
 
-    /** Whether the user was prompted and the login still failed. */
-    boolean hasUnsuccessfulPrompt() {
+    @Override
+    public boolean hasFailedLogin() {
         return hasPrompted && !isReady;
     }
 
-    /** Blocks for as long as the tunnel is up. */
-    SshFailure run() throws InterruptedException {
-        SshFailure failure = runOnce();
+    @Override
+    public TunnelFailure run() throws InterruptedException {
+        TunnelFailure failure = runOnce();
         return needsIpv4 && !isReady ? runOnce() : failure;
     }
 
-    private SshFailure runOnce() throws InterruptedException {
-        lastLines.clear();
+    private TunnelFailure runOnce() throws InterruptedException {
         try {
-            if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
+            if (!ChildProcess.IS_POSIX) {
                 return run(Optional.empty());
             }
             try (Askpass askpass = new Askpass()) {
                 return run(Optional.of(askpass));
             }
         } catch (IOException e) {
-            return new SshFailure(host, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
+            return new TunnelFailure(route, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
         } catch (RuntimeException defect) {
             // Treat this like a dropped connection, so that it is reported and retried. Otherwise the tunnel would stay
             // "connecting".
-            return new SshFailure(host, Kind.DISCONNECTED, defect.toString());
+            return new TunnelFailure(route, Kind.DISCONNECTED, defect.toString());
         }
     }
 
-    private SshFailure run(Optional<Askpass> askpass) throws IOException, InterruptedException {
+    private TunnelFailure run(Optional<Askpass> askpass) throws IOException, InterruptedException {
         InetSocketAddress socks = freeAddress();
-        ProcessBuilder builder = new ProcessBuilder(command(socks, askpass.isPresent())).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command(socks, askpass.isPresent()));
         askpass.ifPresent(present -> builder.environment().putAll(present.environment()));
-        Process ssh;
+        ChildProcess ssh;
         try {
-            ssh = builder.start();
+            ssh = new ChildProcess(builder, askpass.map(Askpass::directory));
         } catch (IOException e) {
-            return new SshFailure(host, Kind.NO_PROGRAM, String.valueOf(e.getMessage()));
+            return new TunnelFailure(route, Kind.NO_PROGRAM, String.valueOf(e.getMessage()));
         }
-        Optional<Process> watchdog = Optional.empty();
-        try {
-            if (askpass.isPresent()) {
-                String directory = askpass.get().directory().toString();
-                watchdog = Optional.of(
-                        new ProcessBuilder("sh", "-c", WATCHDOG, "sh", Long.toString(ssh.pid()), directory).start());
-            }
-            BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>();
-            Thread.ofPlatform().daemon().name("ssh-output").start(() -> read(ssh, output));
-            return follow(output, socks, askpass);
-        } finally {
-            List<ProcessHandle> children = ssh.descendants().toList();
-            ssh.destroy();
-            children.forEach(ProcessHandle::destroy);
-            watchdog.ifPresent(Process::destroyForcibly);
+        try (ssh) {
+            return follow(ssh, socks, askpass);
         }
     }
 
     private List<String> command(InetSocketAddress socks, boolean canPrompt) {
         List<String> command = new ArrayList<>(program);
-        command.addAll(List.of("-N", "-D", socks.getHostString() + ":" + socks.getPort()));
+        command.addAll(List.of("-D", socks.getHostString() + ":" + socks.getPort()));
         List<String> options = new ArrayList<>(OVERRIDES);
-        // ssh runs the LocalCommand after the login, once the forwarded port is open.
-        options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
+        if (readsFiles()) {
+            options.add("SessionType=default");
+        } else {
+            command.add("-N");
+            // ssh runs the LocalCommand after the login, once the forwarded port is open.
+            options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
+        }
         if (needsIpv4) {
             options.add("AddressFamily=any");
         }
@@ -149,50 +139,72 @@ final class SshAttempt {
         if (!canPrompt) {
             command.addAll(List.of("-o", "BatchMode=yes"));
         }
-        command.addAll(host.arguments());
+        command.addAll(route.host().arguments());
+        if (readsFiles()) {
+            command.add(transfer.command(readyLine));
+        }
         return command;
     }
 
-    private SshFailure follow(
-            BlockingQueue<Optional<String>> output, InetSocketAddress socks, Optional<Askpass> askpass)
+    private boolean readsFiles() {
+        return !route.files().paths().isEmpty();
+    }
+
+    private TunnelFailure follow(ChildProcess ssh, InetSocketAddress socks, Optional<Askpass> askpass)
             throws IOException, InterruptedException {
+        BlockingQueue<Optional<String>> output = ssh.output();
+        List<String> lastLines = ssh.lastLines();
         while (true) {
             Optional<String> next =
                     isReady ? output.take() : output.poll(LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             if (next == null) {
-                return new SshFailure(host, Kind.TIMED_OUT, "");
+                return new TunnelFailure(route, Kind.TIMED_OUT, "");
             }
             if (next.isEmpty()) {
-                return SshFailure.of(host, lastLines);
+                return TunnelFailure.of(route, lastLines);
             }
-            String line = next.get().strip();
+            String line = next.get();
             if (line.equals(readyLine)) {
+                Map<String, byte[]> files = transfer.contents();
+                Optional<String> missing = route.files().paths().stream()
+                        .filter(path -> !files.containsKey(path))
+                        .findFirst();
+                if (missing.isPresent()) {
+                    return unreadable(missing.get(), lastLines);
+                }
                 isReady = true;
                 lastLines.clear();
-                onReady.accept(socks);
+                onReady.accept(new Proxy(Proxy.Type.SOCKS, socks), files);
             } else if (askpass.isPresent() && askpass.get().isSignal(line)) {
                 if (!prompt(askpass.get())) {
-                    return new SshFailure(host, Kind.CANCELLED, "");
+                    return new TunnelFailure(route, Kind.CANCELLED, "");
                 }
             } else if (line.startsWith("Host key for ") && line.contains(" has changed")) {
-                return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
+                return new TunnelFailure(route, Kind.CHANGED_KEY, offendingKey(lastLines));
             } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
                 // Fail explicitly, because with StrictHostKeyChecking=no ssh would continue despite the changed key.
-                return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
+                return new TunnelFailure(route, Kind.CHANGED_KEY, offendingKey(lastLines));
             } else if (line.contains("getaddrinfo(" + socks.getHostString() + ")") && !needsIpv4 && !isReady) {
                 needsIpv4 = true;
-                return new SshFailure(host, Kind.DISCONNECTED, line);
+                return new TunnelFailure(route, Kind.DISCONNECTED, line);
             } else if (line.endsWith("cannot listen to port: " + socks.getPort())) {
-                return new SshFailure(host, Kind.DISCONNECTED, line);
-            } else if (!line.isEmpty() && !line.startsWith("channel ")) {
-                lastLines.add(line);
-                lastLines.subList(0, Math.max(0, lastLines.size() - MAX_LINES)).clear();
+                return new TunnelFailure(route, Kind.DISCONNECTED, line);
+            } else if (!line.isEmpty()
+                    && !transfer.accept(line)
+                    && !((isReady || !readsFiles()) && line.startsWith("channel "))) {
+                ssh.remember(line);
             }
         }
     }
 
+    private TunnelFailure unreadable(String path, List<String> lines) {
+        Optional<String> error =
+                lines.stream().filter(line -> line.contains(path)).findFirst();
+        return new TunnelFailure(route, Kind.UNREADABLE, error.orElse(path + " " + TunnelFailure.tail(lines)));
+    }
+
     /** Returns the line of ssh's output that identifies the conflicting known_hosts entry. */
-    private String offendingKey() {
+    private static String offendingKey(List<String> lastLines) {
         return lastLines.stream()
                 .filter(line -> line.startsWith("Offending "))
                 .findFirst()
@@ -201,23 +213,11 @@ final class SshAttempt {
 
     private boolean prompt(Askpass askpass) throws IOException, InterruptedException {
         hasPrompted = true;
-        Optional<String> reply = prompts.ask(new SshPrompt(host, askpass.prompt()));
+        Optional<String> reply = prompts.ask(new SshPrompt(route.host(), askpass.prompt()));
         if (reply.isPresent()) {
             askpass.reply(reply.get());
         }
         return reply.isPresent();
-    }
-
-    /** Queues ssh's output line by line, and an empty {@code Optional} at the end. */
-    private static void read(Process ssh, BlockingQueue<Optional<String>> output) {
-        try (BufferedReader reader = ssh.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                output.add(Optional.of(line));
-            }
-        } catch (IOException _) {
-            // The process was stopped.
-        }
-        output.add(Optional.empty());
     }
 
     private static InetSocketAddress freeAddress() throws IOException {

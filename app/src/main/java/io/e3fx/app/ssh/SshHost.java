@@ -49,6 +49,10 @@ public record SshHost(String text) {
 
     /** Sixteen hex digits that stand for the host in stored IDs and file names. */
     public String digest() {
+        return digest(text);
+    }
+
+    static String digest(String text) {
         return "%016x"
                 .formatted(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
                         .getMostSignificantBits());

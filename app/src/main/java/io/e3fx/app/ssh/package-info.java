@@ -1,4 +1,4 @@
-/** Tunnels through the system's {@code ssh}. No JavaFX. */
+/** Tunnels through the system's {@code ssh} or a command of the user. No JavaFX. */
 @NullMarked
 package io.e3fx.app.ssh;
 

@@ -45,7 +45,9 @@ final class FittedDialogPane extends DialogPane {
         }
         stage.setMinWidth(Math.min(openingWidth + 2 * getScene().getX(), screen.getWidth()));
         stage.setMinHeight(height);
-        if (stage.getHeight() < height - 1 || (height != before && !isEnlarged)) {
+        if (stage.getHeight() < height - 1
+                || stage.getHeight() > screen.getHeight() + 1
+                || (height != before && !isEnlarged)) {
             stage.setHeight(height);
             Screens.keepInside(stage);
         }

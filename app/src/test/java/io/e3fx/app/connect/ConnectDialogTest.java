@@ -8,7 +8,7 @@ import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
@@ -66,7 +68,7 @@ class ConnectDialogTest {
                 stage,
                 new Background(executor, FxExtension.mailbox(kit.clock())),
                 kit.environment(),
-                new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
+                new Tunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
                 new FailureMessages(texts),
                 new ConnectDialog.Actions() {
@@ -239,6 +241,46 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             assertThat(robot.lookup("#address").queryAs(TextField.class).getText())
                     .isEqualTo("http://kept:1");
         });
+    }
+
+    @Test
+    void commandReplacesPresetAndPresetDoesNotSelectSudo(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(SshConnectionTest.form("node")).named("n"));
+            robot.lookup("#connect-fill")
+                    .queryAs(MenuButton.class)
+                    .getItems()
+                    .get(1)
+                    .fire();
+            assertThat(robot.lookup("#connect-metrics").queryTextInputControl().getText())
+                    .endsWith(":2381");
+            type(robot, "#address", "etcdctl --endpoints https://[127.0.0.1]:1 --cacert /ca --user me:pw");
+            robot.lookup("#connection-save").queryButton().fire();
+            assertThat(saved).isEmpty();
+            robot.lookup("#connection-save").queryButton().fire();
+        });
+
+        var files = new ConnectForm.Files("/ca", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.SSH);
+        assertThat(saved.getFirst().form())
+                .isEqualTo(new ConnectForm(
+                        "https://127.0.0.1:1", "me", "pw", files, "", "", Set.of(), '/', "node", "", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'command':'sudo -n forward'", "'ssh':'a','tlsFiles':'sudo'"})
+    void importsCommandsOnlyAfterConfirmation(String fields, FxRobot robot) throws Exception {
+        List<Connection> imported = List.of(SshConnectionTest.stored(fields));
+        for (String button : List.of("#dialog-cancel", "#dialog-action")) {
+            robot.interact(() -> {
+                ConnectPrompts.confirmImport(
+                        Window.getWindows().getFirst(), imported, Texts.load(), () -> saved.addAll(imported));
+                assertThat(robot.lookup(".dialog-path").queryLabeled().getText())
+                        .contains("sudo -n");
+                assertThat(saved).isEmpty();
+                robot.lookup(button).queryButton().fire();
+            });
+        }
+        assertThat(saved).isEqualTo(imported);
     }
 
     private static void type(FxRobot robot, String field, String text) {

@@ -9,9 +9,10 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ssh.SshHost;
-import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SshConnectionTest {
 
-    private final SshTunnels tunnels = new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty());
+    private final Tunnels tunnels = new Tunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty());
 
     @ParameterizedTest
     @ValueSource(strings = {"bastion", "me@10.0.0.1:2222", "me@corp.example@my_host", "[::1]:22"})
@@ -80,7 +81,54 @@ class SshConnectionTest {
                 .contains("bastion", "Install the OpenSSH client");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'command':'kubectl port-forward a 2379'", "'ssh':'a','tlsFiles':'sudo'"})
+    void releaseThatIgnoresTheTunnelRejectsTheAddress(String fields) throws Exception {
+        Connection connection = stored(fields + ",'metrics':'h:2381'");
+        assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(connection))))
+                .containsExactly(connection);
+
+        JsonObject rewritten = JsonObject.EMPTY.with(
+                "addresses", ConnectionsJson.json(connection).text("addresses"));
+        assertThatThrownBy(() -> ConnectionsJson.connection(rewritten).form().access(tunnels))
+                .hasMessageContaining("needs-tunnel");
+    }
+
+    @Test
+    void openTabKeepsItsCommandAndMetricsUrl() throws Exception {
+        ConnectionSettings access = stored("'command':'A=b kubectl a','metrics':'h:2381/metrics'")
+                .form()
+                .access(tunnels);
+        ConnectForm reopened = Connection.of(form("")).with(access).form();
+
+        assertThat(reopened.command()).isEqualTo("A=b kubectl a");
+        assertThat(reopened.metrics()).isEqualTo("http://h:2381");
+        assertThat(access.title()).contains("(kubectl ");
+        assertThat(access.identity())
+                .isNotEqualTo(stored("'command':'A=b kubectl b'")
+                        .form()
+                        .access(tunnels)
+                        .identity());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'command':'a &'", "'command':'a | b'", "'command':'a','ssh':'b'", "'metrics':'ftp://h'"})
+    void rejectsInvalidCommandOrMetricsUrl(String fields) {
+        assertThatThrownBy(() -> stored(fields).form().access(tunnels))
+                .isInstanceOf(ConnectForm.InvalidFieldException.class);
+    }
+
+    @Test
+    void rejectsImportedCommandWithInvisibleCharacters() {
+        assertThatThrownBy(() -> stored("'command':'a\\nb'")).isInstanceOf(InvalidFileException.class);
+    }
+
+    static Connection stored(String fields) throws InvalidFileException {
+        String file = "{'connections':[{'addresses':'127.0.0.1:2379'," + fields + "}]}";
+        return ConnectionsJson.parse(file.replace('\'', '"')).getFirst();
+    }
+
     static ConnectForm form(String ssh) {
-        return new ConnectForm("127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh);
+        return new ConnectForm("127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh, "", "");
     }
 }

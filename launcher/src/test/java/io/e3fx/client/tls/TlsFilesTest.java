@@ -198,9 +198,10 @@ class TlsFilesTest {
                 .hasMessageEndingWith("missing: no such file or directory");
         assertThatThrownBy(() -> Pem.certificates(text)).hasMessageEndingWith("text)");
         assertThatThrownBy(() -> Pem.certificates(wrong)).hasMessageEndingWith("wrong)");
-        assertThatThrownBy(() -> Pem.privateKey(text, "")).hasMessageEndingWith("text)");
-        assertThatThrownBy(() -> Pem.privateKey(cut, "")).hasMessageEndingWith("cut)");
-        assertThatThrownBy(() -> Pem.privateKey(file("encrypted-key"), "")).hasMessageContaining("is encrypted");
+        assertThatThrownBy(() -> Pem.privateKey(text, Pem.read(text), "")).hasMessageEndingWith("text)");
+        assertThatThrownBy(() -> Pem.privateKey(cut, Pem.read(cut), "")).hasMessageEndingWith("cut)");
+        assertThatThrownBy(() -> Pem.privateKey(file("encrypted-key"), Pem.read(file("encrypted-key")), ""))
+                .hasMessageContaining("is encrypted");
     }
 
     private V2Client client(TlsFiles files) throws IOException {

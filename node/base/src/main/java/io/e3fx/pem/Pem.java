@@ -50,13 +50,13 @@ public final class Pem {
     private record Block(String prefix, String label, Optional<String> cipher, String base64) {}
 
     /** {@return whether a file has any PEM block} */
-    public static boolean isPem(Path path) throws IOException {
-        return !blocks(path).isEmpty();
+    public static boolean isPem(Path path, byte[] content) throws IOException {
+        return !blocks(path, content).isEmpty();
     }
 
     /** {@return whether a file has a private key} */
-    public static boolean hasPrivateKey(Path path) throws IOException {
-        return blocks(path).stream().anyMatch(block -> block.label().endsWith(KEY));
+    public static boolean hasPrivateKey(Path path, byte[] content) throws IOException {
+        return blocks(path, content).stream().anyMatch(block -> block.label().endsWith(KEY));
     }
 
     /**
@@ -66,7 +66,12 @@ public final class Pem {
      * @throws IOException with a one-line message for the user
      */
     public static List<X509Certificate> certificates(Path path) throws IOException {
-        List<Block> blocks = blocks(path);
+        return certificates(path, read(path));
+    }
+
+    /** Parses a file that has already been read. The path appears only in messages. */
+    public static List<X509Certificate> certificates(Path path, byte[] content) throws IOException {
+        List<Block> blocks = blocks(path, content);
         var certificates = new ArrayList<X509Certificate>();
         for (Block block : blocks) {
             if (block.label().equals(CERTIFICATE)) {
@@ -93,16 +98,16 @@ public final class Pem {
      * @throws IOException with a one-line message for the user
      */
     public static PrivateKey privateKey(Path path) throws IOException {
-        return privateKey(path, "", "store it unencrypted");
+        return privateKey(path, read(path), "", "store it unencrypted");
     }
 
     /** Reads the first private key in a file, and decrypts it if necessary. The password may be empty. */
-    public static PrivateKey privateKey(Path path, String password) throws IOException {
-        return privateKey(path, password, "a password is required");
+    public static PrivateKey privateKey(Path path, byte[] content, String password) throws IOException {
+        return privateKey(path, content, password, "a password is required");
     }
 
-    private static PrivateKey privateKey(Path path, String password, String remedy) throws IOException {
-        List<Block> blocks = blocks(path);
+    private static PrivateKey privateKey(Path path, byte[] content, String password, String remedy) throws IOException {
+        List<Block> blocks = blocks(path, content);
         Optional<Block> key = blocks.stream()
                 .filter(block -> block.label().endsWith(KEY))
                 .min(Comparator.comparing(block -> !KEY_LABELS.contains(block.label())));
@@ -130,7 +135,7 @@ public final class Pem {
      * @throws IOException with a one-line message for the user
      */
     public static PublicKey publicKey(Path path) throws IOException {
-        for (Block block : blocks(path)) {
+        for (Block block : blocks(path, read(path))) {
             if (block.label().equals("PUBLIC KEY")) {
                 var encoded = new X509EncodedKeySpec(content(path, block));
                 return decoded(factory -> factory.generatePublic(encoded))
@@ -196,8 +201,12 @@ public final class Pem {
                 .orElseThrow(() -> invalid(path, "tls: failed to parse private key"));
     }
 
-    private static List<Block> blocks(Path path) throws IOException {
-        byte[] bytes = UserFile.read(path, MAX_BYTES);
+    /** Reads a file of at most {@link #MAX_BYTES}. */
+    public static byte[] read(Path path) throws IOException {
+        return UserFile.read(path, MAX_BYTES);
+    }
+
+    private static List<Block> blocks(Path path, byte[] bytes) throws IOException {
         // The blocks are ASCII, and the comments around them may be in any encoding.
         String text = FileText.decode(bytes) instanceof FileText.Decoded(String decoded)
                 ? decoded

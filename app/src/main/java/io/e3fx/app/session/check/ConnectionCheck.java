@@ -4,8 +4,8 @@ import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.TlsProbe;
-import io.e3fx.app.ssh.SshFailure;
-import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.app.ssh.ProcessTunnel;
+import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
@@ -97,16 +97,16 @@ public final class ConnectionCheck {
     }
 
     private boolean openTunnel() throws InterruptedException {
-        if (access.ssh().isEmpty()) {
+        if (access.via().isEmpty()) {
             report(CheckStep.SSH, new CheckResult.Step.Skipped());
             return true;
         }
         begin();
-        SshTunnel tunnel = access.ssh().get();
-        Optional<SshFailure> failure = tunnel.open();
+        ProcessTunnel tunnel = access.via().get();
+        Optional<TunnelFailure> failure = tunnel.open();
         return failure.isPresent()
                 ? failed(CheckStep.SSH, new ConnectionFinding.Ssh(failure.get()))
-                : passed(CheckStep.SSH, tunnel.host().text());
+                : passed(CheckStep.SSH, tunnel.route().name());
     }
 
     private CheckResult checkCluster() throws InterruptedException {
@@ -151,7 +151,7 @@ public final class ConnectionCheck {
     }
 
     private Optional<String> resolve() throws InterruptedException {
-        if (access.ssh().isPresent()) {
+        if (access.sshHost().isPresent()) {
             report(CheckStep.DNS, new CheckResult.Step.Skipped());
             return Optional.of(endpoint.host());
         }
@@ -177,7 +177,7 @@ public final class ConnectionCheck {
         } catch (ConnectException _) {
             return failed(
                     CheckStep.TCP,
-                    access.ssh().isPresent()
+                    access.sshHost().isPresent()
                             ? new ConnectionFinding.NotForwarded(authority)
                             : new ConnectionFinding.Refused(authority));
         } catch (IOException _) {

@@ -1,6 +1,6 @@
 package io.e3fx.app.session.connection;
 
-import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.Map;
 public sealed interface ConnectionFinding {
 
     /** The SSH tunnel could not be opened. */
-    record Ssh(SshFailure failure) implements ConnectionFinding {}
+    record Ssh(TunnelFailure failure) implements ConnectionFinding {}
 
     /** The SSH host cannot connect to this address, or does not allow forwarding. */
     record NotForwarded(String address) implements ConnectionFinding {}

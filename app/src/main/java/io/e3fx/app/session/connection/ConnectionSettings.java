@@ -1,7 +1,8 @@
 package io.e3fx.app.session.connection;
 
+import io.e3fx.app.ssh.ProcessTunnel;
+import io.e3fx.app.ssh.Route;
 import io.e3fx.app.ssh.SshHost;
-import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
@@ -39,7 +40,7 @@ import javax.net.ssl.SSLContext;
  * @param api selects the v2 or v3 keyspace
  * @param cautions the safeguards that apply to writes
  * @param separator the path separator for v3 keys, one of {@link TreePath#SEPARATORS}
- * @param ssh carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
+ * @param via carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
  * @param metricsUrl the scheme, host and port of a separate metrics listener
  */
 public record ConnectionSettings(
@@ -51,7 +52,7 @@ public record ConnectionSettings(
         ApiVersion api,
         Set<WriteCaution> cautions,
         char separator,
-        Optional<SshTunnel> ssh,
+        Optional<ProcessTunnel> via,
         Optional<URI> metricsUrl,
         Environment environment) {
 
@@ -119,7 +120,7 @@ public record ConnectionSettings(
 
     public ConnectionSettings with(AddressMap other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, other, start, api, cautions, separator, ssh, metricsUrl, environment);
+                endpoints, credentials, tls, other, start, api, cautions, separator, via, metricsUrl, environment);
     }
 
     /** Returns a copy with the given endpoint first. */
@@ -127,10 +128,10 @@ public record ConnectionSettings(
         List<Endpoint> ordered =
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
         return new ConnectionSettings(
-                ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, metricsUrl, environment);
+                ordered, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, environment);
     }
 
-    public ConnectionSettings through(SshTunnel tunnel) {
+    public ConnectionSettings through(ProcessTunnel tunnel) {
         return new ConnectionSettings(
                 endpoints,
                 credentials,
@@ -147,30 +148,34 @@ public record ConnectionSettings(
 
     public ConnectionSettings in(Environment other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, metricsUrl, other);
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, other);
     }
 
     public ConnectionSettings withMetricsUrl(Optional<URI> url) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, url, environment);
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, via, url, environment);
     }
 
     public Scheduler scheduler() {
         return environment.scheduler();
     }
 
-    /** The SSH host; absent for a direct connection. */
-    public Optional<SshHost> sshHost() {
-        return ssh.map(SshTunnel::host);
+    /** Absent for a direct connection. */
+    public Optional<Route> route() {
+        return via.map(ProcessTunnel::route);
     }
 
-    /** Keeps the SSH tunnel open, if there is one. */
-    public SshTunnel.Hold hold() {
-        return ssh.map(SshTunnel::hold).orElse(() -> {});
+    public Optional<SshHost> sshHost() {
+        return route().map(route -> route instanceof Route.Ssh login ? login.host() : null);
+    }
+
+    /** Keeps the tunnel open, if there is one. */
+    public ProcessTunnel.Hold hold() {
+        return via.map(ProcessTunnel::hold).orElse(() -> {});
     }
 
     public Optional<Tunnel> tunnel() {
-        return ssh.map(Tunnel.class::cast);
+        return via.map(Tunnel.class::cast);
     }
 
     public ConnectionSettings startingAt(TreePath directory) {
@@ -183,7 +188,7 @@ public record ConnectionSettings(
                 api,
                 cautions,
                 separator,
-                ssh,
+                via,
                 metricsUrl,
                 environment);
     }
@@ -198,7 +203,7 @@ public record ConnectionSettings(
                 other,
                 cautions,
                 separator,
-                ssh,
+                via,
                 metricsUrl,
                 environment);
     }
@@ -214,7 +219,7 @@ public record ConnectionSettings(
                 api,
                 cautions,
                 other,
-                ssh,
+                via,
                 metricsUrl,
                 environment);
     }
@@ -234,7 +239,7 @@ public record ConnectionSettings(
                 api,
                 cautions,
                 separator,
-                ssh,
+                via,
                 metricsUrl,
                 environment);
     }
@@ -260,7 +265,7 @@ public record ConnectionSettings(
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, more, separator, ssh, metricsUrl, environment);
+                endpoints, credentials, tls, addresses, start, api, more, separator, via, metricsUrl, environment);
     }
 
     /** The start directory; in the v2 API always a path with slashes. */
@@ -292,7 +297,7 @@ public record ConnectionSettings(
         String address = endpoints.getFirst().authority();
         String place =
                 start.isRoot() ? address : address + (start.bytes().indexOf(TreePath.SLASH, 0) == 0 ? "" : "/") + start;
-        return credentials.map(login -> login.user() + "@" + place).orElse(place) + sshSuffix();
+        return credentials.map(login -> login.user() + "@" + place).orElse(place) + tunnelSuffix();
     }
 
     /** Returns the endpoints in the form stored in the settings. */
@@ -305,12 +310,12 @@ public record ConnectionSettings(
      * host is another cluster.
      */
     public List<String> places() {
-        return endpoints.stream().map(endpoint -> endpoint + sshSuffix()).toList();
+        return endpoints.stream().map(endpoint -> endpoint + tunnelSuffix()).toList();
     }
 
-    /** Returns the suffix that names the SSH host after an address; empty for a direct connection. */
-    public String sshSuffix() {
-        return sshHost().map(host -> " (ssh " + host + ")").orElse("");
+    /** Returns the suffix that names the tunnel after an address; empty for a direct connection. */
+    public String tunnelSuffix() {
+        return route().map(Route::suffix).orElse("");
     }
 
     /**
@@ -320,7 +325,7 @@ public record ConnectionSettings(
     public Object identity() {
         return List.of(
                 endpoints,
-                sshHost(),
+                tunnelSuffix(),
                 credentials.map(Credentials::user),
                 start,
                 separator,

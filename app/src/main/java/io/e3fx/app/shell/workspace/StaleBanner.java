@@ -5,7 +5,7 @@ import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.members.MemberData;
-import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -21,7 +21,7 @@ import javafx.scene.control.Button;
 final class StaleBanner {
 
     private final Banner banner = new Banner();
-    private final Optional<SshTunnel> tunnel;
+    private final Optional<ProcessTunnel> tunnel;
     private final MemberActions members;
     private final MemberDataViewModel memberData;
     private final PageContext context;
@@ -45,7 +45,7 @@ final class StaleBanner {
      * @param refresh reloads the directories
      */
     StaleBanner(
-            Optional<SshTunnel> tunnel,
+            Optional<ProcessTunnel> tunnel,
             MemberActions members,
             MemberDataViewModel memberData,
             Runnable startLocal,
@@ -63,7 +63,7 @@ final class StaleBanner {
         cancel.setId("cancel-start");
         Nodes.ignoreDoubleClicks(cancel);
         this.retry = small(Icon.RESTART, "stale.retry", () -> {
-            tunnel.ifPresent(SshTunnel::retry);
+            tunnel.ifPresent(ProcessTunnel::retry);
             reconnect.run();
             if (memberData.shownProperty().get().isPresent()) {
                 memberData.show();
@@ -96,7 +96,7 @@ final class StaleBanner {
         }
         Optional<EtcdException> failure = now.failure();
         boolean isOther = now.isDifferentCluster();
-        String message = tunnel.flatMap(SshTunnel::failure)
+        String message = tunnel.flatMap(ProcessTunnel::failure)
                 .map(ssh -> ssh.describe(context.texts()::get))
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");

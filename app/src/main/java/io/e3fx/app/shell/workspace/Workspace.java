@@ -117,7 +117,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.failureMessages().apply(problem)));
         stale = new StaleBanner(
-                cluster.session().access().ssh(),
+                cluster.session().access().via(),
                 cluster.memberActions(),
                 memberData,
                 host::startLocalCluster,

@@ -2,10 +2,10 @@ package io.e3fx.client.tls;
 
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.pem.Pem;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -39,7 +39,15 @@ import javax.net.ssl.X509TrustManager;
  * @param key the private key in PEM; absent if it is in the certificate file
  * @param check whether the server's certificate is verified
  */
-public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
+public record TlsFiles(
+        Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check, Source source) {
+
+    /** Provides the content of the files, which need not be on this machine. */
+    public interface Source {
+        Source LOCAL = Pem::read;
+
+        byte[] read(Path file) throws IOException;
+    }
 
     public enum Check {
         ON,
@@ -49,6 +57,10 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
 
     /** An in-memory key store requires a password, although it protects nothing. */
     private static final char[] NO_PASSWORD = new char[0];
+
+    public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
+        this(trustedCa, certificate, key, check, Source.LOCAL);
+    }
 
     /** Enables verification of the server's certificate. */
     public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key) {
@@ -127,12 +139,13 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
 
     private KeyStore clientKeys(String password) throws IOException, GeneralSecurityException {
         KeyStore store = emptyStore();
-        if (certificate.isPresent() && key.isEmpty() && !Pem.isPem(certificate.get())) {
+        if (certificate.isPresent() && key.isEmpty() && !Pem.isPem(certificate.get(), source.read(certificate.get()))) {
             addPkcs12(store, certificate.get(), password.toCharArray());
-        } else if (certificate.isPresent() && (key.isPresent() || Pem.hasPrivateKey(certificate.get()))) {
+        } else if (certificate.isPresent()
+                && (key.isPresent() || Pem.hasPrivateKey(certificate.get(), source.read(certificate.get())))) {
             Path keyFile = key.orElse(certificate.get());
             List<X509Certificate> chain = certificates(certificate.get());
-            PrivateKey privateKey = Pem.privateKey(keyFile, password);
+            PrivateKey privateKey = Pem.privateKey(keyFile, source.read(keyFile), password);
             if (!isKeyPair(privateKey, chain.getFirst())) {
                 throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
             }
@@ -147,11 +160,11 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
     }
 
     /** Reads certificates, with a specific error for an empty issuer, which etcd accepts but Java does not. */
-    private static List<X509Certificate> certificates(Path file) throws IOException {
+    private List<X509Certificate> certificates(Path file) throws IOException {
         try {
-            return Pem.certificates(file);
+            return Pem.certificates(file, source.read(file));
         } catch (IOException unusable) {
-            try (InputStream in = Files.newInputStream(file)) {
+            try (InputStream in = new ByteArrayInputStream(source.read(file))) {
                 var _ = CertificateFactory.getInstance("X.509").generateCertificates(in);
             } catch (IOException | CertificateException e) {
                 if (FailureText.isEmptyIssuer(e)) {
@@ -162,8 +175,8 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
-    private static void addPkcs12(KeyStore store, Path file, char[] password) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+    private void addPkcs12(KeyStore store, Path file, char[] password) throws IOException {
+        try (InputStream in = new ByteArrayInputStream(source.read(file))) {
             KeyStore found = KeyStore.getInstance("PKCS12");
             found.load(in, password);
             for (String alias : Collections.list(found.aliases())) {

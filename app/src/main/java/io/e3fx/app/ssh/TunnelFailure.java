@@ -1,14 +1,16 @@
 package io.e3fx.app.ssh;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Why a tunnel is down.
  *
- * @param details what ssh reported; may be empty
+ * @param details what the process reported; may be empty
  */
-public record SshFailure(SshHost host, Kind kind, String details) {
+public record TunnelFailure(Route route, Kind kind, String details) {
 
     /** The causes, grouped by remedy. */
     public enum Kind {
@@ -24,31 +26,45 @@ public record SshFailure(SshHost host, Kind kind, String details) {
         DENIED,
         /** The host did not respond in time. */
         TIMED_OUT,
+        /** A file on the host cannot be read. */
+        UNREADABLE,
+        /** The tunnel command cannot be started. */
+        NO_COMMAND,
+        /** Something else listens on the tunnel command's port. */
+        PORT_IN_USE,
+        /** The tunnel command did not open its port in time. */
+        NOT_LISTENING,
+        /** The tunnel command has exited. */
+        EXITED,
         /** Anything else, usually the network. */
         DISCONNECTED
     }
 
     /** Classifies a failure from the last output lines of an ssh process that has exited. */
-    static SshFailure of(SshHost host, List<String> lines) {
+    static TunnelFailure of(Route route, List<String> lines) {
         for (String line : lines) {
             if (line.startsWith("Host key verification failed")) {
-                return new SshFailure(host, Kind.UNKNOWN_KEY, "");
+                return new TunnelFailure(route, Kind.UNKNOWN_KEY, "");
             }
             if (line.contains("Permission denied (") || line.contains("Too many authentication failures")) {
-                return new SshFailure(host, Kind.DENIED, line);
+                return new TunnelFailure(route, Kind.DENIED, line);
             }
         }
-        return new SshFailure(
-                host, Kind.DISCONNECTED, String.join(" ", lines.subList(Math.max(0, lines.size() - 2), lines.size())));
+        return new TunnelFailure(route, Kind.DISCONNECTED, tail(lines));
+    }
+
+    static String tail(List<String> lines) {
+        return lines.stream().skip(Math.max(0, lines.size() - 2)).distinct().collect(Collectors.joining(" "));
     }
 
     /** Returns the message for the user. {@code texts} formats a bundle key with its arguments. */
     public String describe(BiFunction<String, Object[], String> texts) {
-        return (texts.apply("ssh.failure." + kind, new Object[] {host}) + " " + details).strip();
+        return (texts.apply("ssh.failure." + kind, new Object[] {route.name()}) + " " + details).strip();
     }
 
     /** Whether to reconnect automatically. Repeating a rejected login could lock the account. */
     boolean isTransient() {
-        return kind == Kind.TIMED_OUT || kind == Kind.DISCONNECTED;
+        return Set.of(Kind.TIMED_OUT, Kind.DISCONNECTED, Kind.PORT_IN_USE, Kind.NOT_LISTENING, Kind.EXITED)
+                .contains(kind);
     }
 }

@@ -10,25 +10,26 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tunnel to one SSH host. ssh runs while the tunnel has at least one hold, and is restarted with back-off when the
+ * Supervises ssh or a tunnel command. It runs while the tunnel has at least one hold, and is restarted with back-off when the
  * connection drops. After a failure that needs user action, it waits for {@link #retry}. Thread-safe.
  */
-public final class SshTunnel implements Tunnel {
+public final class ProcessTunnel implements Tunnel {
 
     /**
-     * How long ssh keeps running after the last hold is released, so that a new tab can reuse the connection check's
+     * How long the process keeps running after the last hold is released, so that a new tab can reuse the connection check's
      * login.
      */
-    private static final Duration LINGER = Duration.ofSeconds(3);
+    static final Duration LINGER = Duration.ofSeconds(3);
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
@@ -45,31 +46,38 @@ public final class SshTunnel implements Tunnel {
 
         record Connecting() implements State {}
 
-        record Up(InetSocketAddress socks) implements State {}
+        record Up(Proxy proxy, Map<String, byte[]> files) implements State {}
 
         record Down() implements State {}
     }
 
-    private final List<String> program;
-    private final SshHost host;
-    private final SshPrompt.Handler prompts;
+    private final Route route;
+    private final Function<ProcessTunnel, Attempt> attempts;
     private State state = new State.Stopped();
-    private Optional<SshFailure> failure = Optional.empty();
+    private Optional<TunnelFailure> failure = Optional.empty();
     private @Nullable Thread supervisor;
     private int holders;
     private long releases;
 
-    SshTunnel(List<String> program, SshHost host, SshPrompt.Handler prompts) {
-        this.program = program;
-        this.host = host;
-        this.prompts = prompts;
+    ProcessTunnel(Route route, Function<ProcessTunnel, Attempt> attempts) {
+        this.route = route;
+        this.attempts = attempts;
     }
 
-    public SshHost host() {
-        return host;
+    public Route route() {
+        return route;
     }
 
-    /** Acquires a hold, and starts ssh if it is not running. Does not block. */
+    /** Returns one of the route's {@link RemoteFiles}, which are in memory while the tunnel is up. */
+    public synchronized byte[] file(String path) throws IOException {
+        byte[] content = state instanceof State.Up up ? up.files().get(path) : null;
+        if (content == null) {
+            throw notConnected();
+        }
+        return content.clone();
+    }
+
+    /** Acquires a hold, and starts the process if it is not running. Does not block. */
     public synchronized Hold hold() {
         holders++;
         if (supervisor == null) {
@@ -95,35 +103,43 @@ public final class SshTunnel implements Tunnel {
     }
 
     /** Retries a held tunnel, and waits until it is up or has failed. */
-    public synchronized Optional<SshFailure> open() throws InterruptedException {
+    public synchronized Optional<TunnelFailure> open() throws InterruptedException {
         retry();
         await(() -> !(state instanceof State.Connecting), UNTIL_RETRY);
         return state instanceof State.Stopped
-                ? Optional.of(new SshFailure(host, SshFailure.Kind.CANCELLED, ""))
+                ? Optional.of(new TunnelFailure(route, TunnelFailure.Kind.CANCELLED, ""))
                 : failure;
     }
 
     /** The most recent failure; cleared when the tunnel comes up. */
-    public synchronized Optional<SshFailure> failure() {
+    public synchronized Optional<TunnelFailure> failure() {
         return failure;
     }
 
     @Override
     public Socket connect(Endpoint member, Duration timeout) throws IOException {
-        Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, socks(timeout)));
+        String host = member.host().replaceAll("[\\[\\]]", "");
+        boolean isSsh = route instanceof Route.Ssh;
+        InetSocketAddress address = isSsh
+                ? InetSocketAddress.createUnresolved(host, member.port())
+                : new InetSocketAddress(host, member.port());
+        if (!isSsh && !Route.Command.canForward(address)) {
+            throw new ConnectException("not forwarded by " + route.name());
+        }
+        Socket socket = new Socket(proxy(timeout));
         try {
-            socket.connect(
-                    InetSocketAddress.createUnresolved(member.host().replaceAll("[\\[\\]]", ""), member.port()),
-                    Math.toIntExact(timeout.toMillis()));
+            socket.connect(address, Math.toIntExact(timeout.toMillis()));
             return socket;
         } catch (IOException e) {
             socket.close();
             // ssh closes the connection instead of sending a SOCKS error.
-            throw e instanceof SocketException ? new ConnectException("not reachable from the SSH host " + host) : e;
+            throw isSsh && e instanceof SocketException
+                    ? new ConnectException("not reachable from the SSH host " + route.name())
+                    : e;
         }
     }
 
-    private synchronized InetSocketAddress socks(Duration timeout) throws IOException {
+    private synchronized Proxy proxy(Duration timeout) throws IOException {
         try {
             // Do not wait for a reconnect after a failure: it may take long, and requests should fail fast.
             await(() -> !(state instanceof State.Connecting) || failure.isPresent(), timeout);
@@ -131,10 +147,14 @@ public final class SshTunnel implements Tunnel {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("cancelled");
         }
-        if (state instanceof State.Up(InetSocketAddress socks)) {
-            return socks;
+        if (state instanceof State.Up up) {
+            return up.proxy();
         }
-        throw new ConnectException("the SSH tunnel to " + host + " is not connected");
+        throw notConnected();
+    }
+
+    private ConnectException notConnected() {
+        return new ConnectException("the tunnel via " + route.name() + " is not connected");
     }
 
     private synchronized void release() {
@@ -168,12 +188,12 @@ public final class SshTunnel implements Tunnel {
         try {
             while (true) {
                 long startNanos = System.nanoTime();
-                SshAttempt attempt = new SshAttempt(program, host, prompts, this::ready);
-                SshFailure cause = attempt.run();
+                Attempt attempt = attempts.apply(this);
+                TunnelFailure cause = attempt.run();
                 if (System.nanoTime() - startNanos > MAX_BACKOFF.toNanos()) {
                     backoff = MIN_BACKOFF;
                 }
-                pause(cause, cause.isTransient() && !attempt.hasUnsuccessfulPrompt() ? backoff : UNTIL_RETRY);
+                pause(cause, cause.isTransient() && !attempt.hasFailedLogin() ? backoff : UNTIL_RETRY);
                 backoff = Duration.ofMillis(Math.min(2 * backoff.toMillis(), MAX_BACKOFF.toMillis()));
             }
         } catch (InterruptedException _) {
@@ -181,14 +201,14 @@ public final class SshTunnel implements Tunnel {
         }
     }
 
-    private synchronized void ready(InetSocketAddress socks) {
+    synchronized void ready(Proxy proxy, Map<String, byte[]> files) {
         if (Thread.currentThread().equals(supervisor)) {
             failure = Optional.empty();
-            set(new State.Up(socks));
+            set(new State.Up(proxy, files));
         }
     }
 
-    private synchronized void pause(SshFailure cause, Duration duration) throws InterruptedException {
+    private synchronized void pause(TunnelFailure cause, Duration duration) throws InterruptedException {
         checkSupervisor();
         failure = Optional.of(cause);
         set(new State.Down());

@@ -1,0 +1,35 @@
+package io.e3fx.app.connect;
+
+import io.e3fx.app.connect.EtcdctlOptions.Option;
+import java.util.Map;
+
+/** Where a Kubernetes distribution keeps etcd's client certificates on a control plane node. */
+enum Preset {
+    KUBEADM("kubeadm", "/etc/kubernetes/pki/etcd/", "ca", "healthcheck-client"),
+    K3S("k3s", "/var/lib/rancher/k3s/server/tls/etcd/", "server-ca", "client"),
+    RKE2("RKE2", "/var/lib/rancher/rke2/server/tls/etcd/", "server-ca", "client");
+
+    static final String METRICS_URL = "http://127.0.0.1:2381";
+
+    final String title;
+    private final String ca;
+    private final String client;
+
+    Preset(String title, String directory, String ca, String client) {
+        this.title = title;
+        this.ca = directory + ca;
+        this.client = directory + client;
+    }
+
+    Map<Option, String> options() {
+        return Map.of(
+                Option.ENDPOINTS,
+                "https://127.0.0.1:2379",
+                Option.CACERT,
+                ca + ".crt",
+                Option.CERT,
+                client + ".crt",
+                Option.KEY,
+                client + ".key");
+    }
+}

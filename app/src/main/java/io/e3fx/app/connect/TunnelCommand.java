@@ -1,0 +1,50 @@
+package io.e3fx.app.connect;
+
+import io.e3fx.app.connect.ConnectForm.Field;
+import io.e3fx.app.connect.ConnectForm.InvalidFieldException;
+import io.e3fx.app.copyas.ShellWords;
+import io.e3fx.app.ssh.Route;
+import io.e3fx.client.transport.Endpoint;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/** Parses a tunnel command. No shell runs it, but leading assignments and {@code ~/} work as in one. */
+final class TunnelCommand {
+
+    private TunnelCommand() {}
+
+    /** Resolves the endpoints' host names, so it blocks. */
+    static Route.Command parse(String line, List<Endpoint> endpoints) throws InvalidFieldException {
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (Endpoint endpoint : endpoints) {
+            if (endpoint.port() > 65_535) {
+                throw new InvalidFieldException(Field.ADDRESS, endpoint.authority());
+            }
+            addresses.add(new InetSocketAddress(endpoint.host(), endpoint.port()));
+            if (!Route.Command.canForward(addresses.getLast())) {
+                throw new InvalidFieldException(Field.FORWARDED_ADDRESS, endpoint.authority());
+            }
+        }
+        try {
+            ShellWords.Command command = ShellWords.split(line);
+            if (command.isRedirected() || command.words().isEmpty()) {
+                throw new InvalidFieldException(Field.COMMAND, line);
+            }
+            Stream<String> env = command.words().getFirst().matches("\\w+=.*") ? Stream.of("env") : Stream.empty();
+            return new Route.Command(
+                    line,
+                    Stream.concat(env, command.words().stream().map(TunnelCommand::expandHome))
+                            .toList(),
+                    addresses);
+        } catch (ShellWords.UnsupportedSyntaxException e) {
+            throw new InvalidFieldException(Field.COMMAND, String.valueOf(e.getMessage()));
+        }
+    }
+
+    static String expandHome(String word) {
+        return word.replaceFirst("(?<=^|=)~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home")));
+    }
+}

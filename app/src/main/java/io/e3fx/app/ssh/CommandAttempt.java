@@ -1,0 +1,104 @@
+package io.e3fx.app.ssh;
+
+import io.e3fx.app.ssh.TunnelFailure.Kind;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs a tunnel command. It is ready once its ports accept connections, so they must be free before it starts:
+ * otherwise the app would talk to whatever listens there.
+ */
+final class CommandAttempt implements Attempt {
+
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final int POLL_MILLIS = 200;
+
+    private final Route.Command route;
+    private final Set<Integer> claimedPorts;
+    private final List<Integer> ports;
+    private final Runnable onReady;
+    private boolean isDenied;
+
+    /** {@code claimedPorts} is shared by all commands, because one that is still starting does not listen yet. */
+    CommandAttempt(Route.Command route, Set<Integer> claimedPorts, Runnable onReady) {
+        this.route = route;
+        this.claimedPorts = claimedPorts;
+        this.onReady = onReady;
+        this.ports = route.addresses().stream().map(InetSocketAddress::getPort).toList();
+    }
+
+    @Override
+    public boolean hasFailedLogin() {
+        return isDenied;
+    }
+
+    @Override
+    public TunnelFailure run() throws InterruptedException {
+        // After the user has edited the command, its previous version may still linger.
+        long deadlineNanos =
+                System.nanoTime() + ProcessTunnel.LINGER.plusSeconds(1).toNanos();
+        while (!claim()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                return new TunnelFailure(route, Kind.PORT_IN_USE, "");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        try (ChildProcess process = new ChildProcess(new ProcessBuilder(route.words()), Optional.empty())) {
+            Kind kind = follow(process);
+            isDenied = TunnelFailure.of(route, process.lastLines()).kind() == Kind.DENIED;
+            return new TunnelFailure(route, kind, TunnelFailure.tail(process.lastLines()));
+        } catch (IOException e) {
+            return new TunnelFailure(route, Kind.NO_COMMAND, String.valueOf(e.getMessage()));
+        } finally {
+            ports.forEach(claimedPorts::remove);
+        }
+    }
+
+    private boolean claim() {
+        synchronized (claimedPorts) {
+            return Collections.disjoint(claimedPorts, ports)
+                    && route.addresses().stream().noneMatch(CommandAttempt::isListening)
+                    && claimedPorts.addAll(ports);
+        }
+    }
+
+    private Kind follow(ChildProcess process) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
+        boolean isReady = false;
+        boolean hasOutput = true;
+        while (isReady || System.nanoTime() - deadlineNanos < 0) {
+            boolean hasExited = !process.isAlive();
+            // After the exit, wait for the last lines, but not for a background child that keeps the pipe open.
+            Optional<String> line = process.output()
+                    .poll(hasExited && hasOutput ? 10 * POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
+            hasOutput &= line == null || line.isPresent();
+            if (line != null && line.isPresent()) {
+                process.remember(line.get());
+            } else if (hasExited) {
+                return Kind.EXITED;
+            }
+            if (!isReady && !hasExited && route.addresses().stream().allMatch(CommandAttempt::isListening)) {
+                isReady = true;
+                onReady.run();
+            }
+        }
+        return Kind.NOT_LISTENING;
+    }
+
+    private static boolean isListening(InetSocketAddress address) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, 10 * POLL_MILLIS);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.e3fx.app.ssh;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** How a tunnel reaches a cluster. Connections with equal routes share one process. */
+public sealed interface Route {
+
+    /** A short name for messages. */
+    String name();
+
+    /** Distinguishes clusters with equal IDs in stored data. */
+    String digest();
+
+    /** Follows an address in titles and storage keys. */
+    String suffix();
+
+    record Ssh(SshHost host, RemoteFiles files) implements Route {
+        @Override
+        public String name() {
+            return host.text();
+        }
+
+        @Override
+        public String digest() {
+            return host.digest();
+        }
+
+        @Override
+        public String suffix() {
+            return " (ssh " + host + ")";
+        }
+    }
+
+    /**
+     * A program that forwards local ports for as long as it runs.
+     *
+     * @param line the command as the user typed it
+     * @param words the program and its arguments
+     * @param addresses where it will listen
+     */
+    record Command(String line, List<String> words, List<InetSocketAddress> addresses) implements Route {
+        /** A connection to any other machine would bypass the command, and might reach another cluster. */
+        public static boolean canForward(InetSocketAddress address) {
+            return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+        }
+
+        @Override
+        public String name() {
+            return words.stream()
+                    .filter(word -> !word.equals("env") && !word.contains("="))
+                    .findFirst()
+                    .orElse(line)
+                    .replaceFirst(".*/", "");
+        }
+
+        @Override
+        public String digest() {
+            return SshHost.digest(line);
+        }
+
+        @Override
+        public String suffix() {
+            return " (" + name() + " " + digest().substring(0, 8) + ")";
+        }
+    }
+}

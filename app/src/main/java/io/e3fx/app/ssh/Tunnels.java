@@ -1,0 +1,49 @@
+package io.e3fx.app.ssh;
+
+import java.net.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One tunnel for each route, so that its tabs share one login. Thread-safe. */
+public final class Tunnels implements AutoCloseable {
+
+    private final List<String> program;
+    private final SshPrompt.Handler prompts;
+    private final Set<Integer> claimedPorts = ConcurrentHashMap.newKeySet();
+    private final Map<Route, ProcessTunnel> tunnels = new ConcurrentHashMap<>();
+
+    /** Uses the {@code ssh} in the PATH. */
+    public Tunnels(SshPrompt.Handler prompts) {
+        this(List.of("ssh"), prompts);
+    }
+
+    /** Uses the given ssh executable and leading arguments. */
+    public Tunnels(List<String> program, SshPrompt.Handler prompts) {
+        this.program = List.copyOf(program);
+        this.prompts = prompts;
+    }
+
+    /** Returns the tunnel to a host. ssh does not start until a caller acquires a hold on the tunnel. */
+    public ProcessTunnel to(SshHost host) {
+        return to(new Route.Ssh(host, RemoteFiles.NONE));
+    }
+
+    public ProcessTunnel to(Route route) {
+        return tunnels.computeIfAbsent(route, _ -> new ProcessTunnel(route, this::attempt));
+    }
+
+    private Attempt attempt(ProcessTunnel tunnel) {
+        return switch (tunnel.route()) {
+            case Route.Ssh ssh -> new SshAttempt(program, ssh, prompts, tunnel::ready);
+            case Route.Command command ->
+                new CommandAttempt(command, claimedPorts, () -> tunnel.ready(Proxy.NO_PROXY, Map.of()));
+        };
+    }
+
+    @Override
+    public void close() {
+        tunnels.values().forEach(ProcessTunnel::stop);
+    }
+}

@@ -29,7 +29,7 @@ class ArchitectureTest {
             cli.cluster: cli.command cli.eject cli.terminal cluster..
             cli.command: cli.terminal cluster..
             cli.completion: cli.eject
-            cli.diagnostics: bench cli.command cli.terminal cluster.. experiment usage
+            cli.diagnostics: bench cli.command cli.terminal cluster.. experiment health usage
             cli.eject: cluster..
             cli.etcdctl:
             cli.etcdctl.v2: cli.etcdctl cli.etcdctl.v2.session cli.terminal
@@ -46,7 +46,7 @@ class ArchitectureTest {
             cluster.process: cluster.spec
             cluster.spec:
             experiment: cluster..
-            health:
+            health: usage
             usage:
             """);
 
@@ -62,7 +62,7 @@ class ArchitectureTest {
             lease: .
             maintenance: . transport
             members: . cluster maintenance transport
-            tls: transport
+            tls: . transport
             transport:
             tree: . kv
             v2: . auth cluster http kv transport tree

@@ -161,6 +161,13 @@ public final class TestMember {
         }
     }
 
+    /** Adds fsyncs of this duration to the member's metrics. */
+    public void reportFsyncs(int count, Duration each) {
+        for (int i = 0; i < count; i++) {
+            stats.metrics().logSynced(each);
+        }
+    }
+
     /** Counts a heartbeat in the metrics, from which clients learn that an unreachable peer is up. */
     void exchangeHeartbeat(TestMember peer) {
         if (!peer.equals(this)

@@ -1,54 +1,46 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.Clients;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Polling;
-import io.e3fx.app.session.connection.TlsProbe;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
-import io.e3fx.client.ClientLimits;
-import io.e3fx.client.ClientOptions;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.RequestListener;
-import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.MemberFacts;
-import io.e3fx.launcher.usage.Space;
+import io.e3fx.launcher.health.MetricsWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 
-/**
- * Reads and caches {@link MemberFacts}. {@code /metrics} is large, so a member is probed every 15 minutes, and sooner only
- * after it was down or the probe failed. Thread-safe.
- */
+/** Keeps the {@link MemberFacts} current, with at most one probe per member in flight. Thread-safe. */
 final class MemberProbes implements ClusterMaintenance.Quotas {
 
-    private static final Duration INTERVAL = Duration.ofMinutes(15);
-    private static final Duration AFTER_FAILURE = Duration.ofMinutes(3);
-    private static final Duration AFTER_RESTART = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final long MAX_METRICS_BYTES = 4 << 20;
+    /** A minute, plus the delays of the polls that start the scrapes. */
+    private static final Duration WINDOW = Duration.ofSeconds(68);
 
-    private record Probe(Instant at, boolean wasDown, boolean isComplete, Optional<MemberFacts> facts) {}
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+    private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(3);
 
-    private final ConnectionSettings access;
-    private final RequestListener listener;
+    private static final class Probe {
+        Instant due = Instant.MIN;
+        Instant certificateDue = Instant.MIN;
+        boolean wasDown;
+        boolean isRunning;
+        Optional<MemberFacts> facts = Optional.empty();
+    }
+
+    private final FactsReader reader;
     private final Executor executor;
     private final InstantSource clock;
     private final Map<String, Probe> probes = new HashMap<>();
 
-    MemberProbes(ConnectionSettings access, RequestListener listener, Executor executor, InstantSource clock) {
-        this.access = access;
-        this.listener = listener;
+    MemberProbes(FactsReader reader, Executor executor, InstantSource clock) {
+        this.reader = reader;
         this.executor = executor;
         this.clock = clock;
     }
@@ -60,26 +52,29 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
                     .retainAll(
                             cluster.members().stream().map(ObservedMember::id).toList());
         }
+        Instant now = clock.instant();
         for (ObservedMember member : cluster.members()) {
-            boolean isDown = !member.observedState().isUp();
-            Probe last = probes.get(member.id());
-            if (last == null || isDue(last, isDown)) {
-                probes.put(member.id(), new Probe(clock.instant(), isDown, false, facts(member)));
-                executor.execute(() -> probe(member));
-            } else if (isDown) {
-                probes.put(member.id(), new Probe(last.at(), true, last.isComplete(), last.facts()));
+            Probe probe = probes.computeIfAbsent(member.id(), _ -> new Probe());
+            boolean isUp = member.observedState().isUp();
+            probe.wasDown |= !isUp;
+            boolean isFirstContact = probe.wasDown
+                    && isUp
+                    && probe.facts
+                            .filter(known -> known.metrics().scrapes().isEmpty())
+                            .isPresent();
+            if (!probe.isRunning && (isFirstContact || !now.isBefore(probe.due))) {
+                boolean readsCertificate = now.isAfter(probe.certificateDue) || (probe.wasDown && isUp);
+                probe.certificateDue = readsCertificate ? now.plus(CERTIFICATE_INTERVAL) : probe.certificateDue;
+                probe.isRunning = true;
+                probe.wasDown = !isUp;
+                executor.execute(() -> probe(member, probe, readsCertificate));
             }
         }
     }
 
-    private boolean isDue(Probe last, boolean isDown) {
-        Duration interval = last.isComplete() ? INTERVAL : AFTER_FAILURE;
-        return clock.instant().isAfter(last.at().plus(last.wasDown() && !isDown ? AFTER_RESTART : interval));
-    }
-
-    /** Returns the member's cached quota and certificate; empty until its first probe has finished. */
+    /** Returns the member's cached facts; empty until its first probe has finished. */
     synchronized Optional<MemberFacts> facts(ObservedMember member) {
-        return Optional.ofNullable(probes.get(member.id())).flatMap(Probe::facts);
+        return Optional.ofNullable(probes.get(member.id())).flatMap(probe -> probe.facts);
     }
 
     @Override
@@ -91,58 +86,24 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         OptionalLong reported = member.status().get().quotaBytes();
         return reported.isPresent()
                 ? reported
-                : readQuota(new Endpoint(member.clientUrl().orElseThrow()));
+                : reader.quota(new Endpoint(member.clientUrl().orElseThrow()));
     }
 
-    private void probe(ObservedMember member) {
+    private void probe(ObservedMember member, Probe probe, boolean readsCertificate) {
         try {
-            Optional<Endpoint> secure = member.clientUrl()
-                    .filter(url -> "https".equals(url.getScheme()) && url.getPort() > 0)
-                    .map(Endpoint::new);
-            TlsProbe tls = new TlsProbe(access, TIMEOUT, clock);
-            MemberFacts facts = new MemberFacts(read(member), secure.flatMap(tls::validity));
-            store(
-                    member,
-                    facts,
-                    facts.quotaBytes().isPresent() == member.status().isPresent()
-                            && facts.certificate().isPresent() == secure.isPresent());
+            store(probe, reader.read(member, facts(member).orElse(MemberFacts.NONE), WINDOW, readsCertificate));
         } catch (RuntimeException defect) {
             var _ = Polling.report(defect);
-            store(member, new MemberFacts(OptionalLong.empty(), Optional.empty()), false);
+            store(probe, MemberFacts.NONE);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void store(ObservedMember member, MemberFacts facts, boolean isComplete) {
-        probes.computeIfPresent(
-                member.id(), (_, last) -> new Probe(last.at(), last.wasDown(), isComplete, Optional.of(facts)));
-    }
-
-    OptionalLong readQuota(Endpoint member) throws InterruptedException {
-        return readMetrics(member, TIMEOUT).map(Space::quotaIn).orElse(OptionalLong.empty());
-    }
-
-    /** Reads {@code /metrics} without credentials, because that endpoint needs none. */
-    Optional<String> readMetrics(Endpoint member, Duration timeout) throws InterruptedException {
-        ClientLimits usual = ClientLimits.defaults();
-        ClientOptions options = ClientOptions.defaults()
-                .in(access.environment())
-                .withTunnel(access.tunnel())
-                .withListener(listener)
-                .withLimits(new ClientLimits(
-                        usual.connectTimeout(),
-                        timeout,
-                        timeout,
-                        MAX_METRICS_BYTES,
-                        usual.maxEventBytes(),
-                        usual.maxTargetBytes()));
-        try (V2Client http = Clients.v2(
-                List.of(member),
-                access.tls().map(tls -> options.withTls(tls.context())).orElse(options))) {
-            return Optional.of(http.send(RawRequest.of("GET", "/metrics")).body());
-        } catch (EtcdException _) {
-            return Optional.empty();
-        }
+    private synchronized void store(Probe probe, MemberFacts facts) {
+        boolean hasFailed = !probe.wasDown && facts.metrics().scrapes().isEmpty();
+        probe.facts = Optional.of(facts);
+        probe.isRunning = false;
+        probe.due = clock.instant().plus(hasFailed ? AFTER_FAILURE : MetricsWindow.INTERVAL);
     }
 }

@@ -35,6 +35,7 @@ import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.MemberLocator;
+import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -46,6 +47,7 @@ import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
+import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
@@ -80,6 +82,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final MemberPollLoop poll;
     private final List<Runnable> loops;
     private final EtcdWriteProbe writeProbe;
+    private final FactsReader facts;
     private final MemberProbes probes;
     private volatile Map<Endpoint, ObservedState> memberStates = Map.of();
     private final ProcessTunnel.Hold tunnel;
@@ -138,15 +141,17 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.executor = clock.executor("session");
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
-        this.probes =
-                new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
+        this.facts = new FactsReader(
+                options.withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)),
+                access.metricsUrl().map(Endpoint::new));
+        this.probes = new MemberProbes(facts, executor, clock);
         Consumer<ObservedCluster> probing = probes::refresh;
         this.poll = new MemberPollLoop(
                 pollClient,
                 access,
                 watch,
                 TwinCheck.of(anyClusterClient),
-                member -> probes.readMetrics(member, POLL_RESPONSE),
+                member -> facts.metrics(member, POLL_RESPONSE),
                 executor,
                 probing.andThen(members),
                 observedStates.andThen(this::use));
@@ -284,7 +289,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterScan> usageScan() {
         return client instanceof V3Client v3
-                ? Optional.of(new ClusterScan(v3, probes::readQuota, access.scheduler()::sleep))
+                ? Optional.of(new ClusterScan(v3, facts::quota, access.scheduler()::sleep))
                 : Optional.empty();
     }
 
@@ -342,11 +347,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** Sends requests only to members connected to the leader, if there are any. Other members return stale data. */
     void use(Map<Endpoint, ObservedState> observedStates) {
-        List<Endpoint> connected = observedStates.entrySet().stream()
-                .filter(entry -> entry.getValue().isConnected())
-                .map(Map.Entry::getKey)
-                .toList();
-        List<Endpoint> used = connected.isEmpty() ? List.copyOf(observedStates.keySet()) : connected;
+        List<Endpoint> used = MemberObserver.preferred(observedStates);
         client.useEndpoints(used);
         http.useEndpoints(used);
         pollClient.useEndpoints(used);

@@ -3,26 +3,28 @@ package io.e3fx.app.session;
 import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember.ObservedState;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.RequestListener;
+import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.usage.Space;
+import io.e3fx.testkit.TestKit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class MemberProbesTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
     private Instant now = Instant.EPOCH;
     private int probeCount;
 
     /** The members in these tests report no status and do not use TLS, so a probe sends no request. */
     private final MemberProbes probes = new MemberProbes(
-            ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")),
-            RequestListener.NONE,
+            new FactsReader(kit.options(), Optional.empty()),
             probe -> {
                 probeCount++;
                 probe.run();
@@ -42,8 +44,8 @@ class MemberProbesTest {
     }
 
     @Test
-    void probesEvery15MinutesAndAfterRestart() {
-        for (int second = 0; second < 1000; second++) {
+    void retriesMissingMetricsEvery30SecondsAndAfterRestart() {
+        for (int second = 0; second < 40; second++) {
             poll(ObservedState.LEADER);
         }
         assertThat(probeCount).isEqualTo(2);

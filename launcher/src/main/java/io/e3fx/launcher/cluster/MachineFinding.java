@@ -3,7 +3,7 @@ package io.e3fx.launcher.cluster;
 import java.util.Optional;
 
 /**
- * The result of one check of this machine. Immutable.
+ * The result of one check of {@code e3fx doctor}. Immutable.
  *
  * @param check the short name of the check
  * @param what a description of the result

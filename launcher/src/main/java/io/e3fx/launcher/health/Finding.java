@@ -4,6 +4,7 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MemberRoute;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** A problem of a cluster, or a check that could not be made. Members are given by name. */
 public sealed interface Finding {
@@ -114,6 +115,25 @@ public sealed interface Finding {
     /** The certificate of this connection expires soon. */
     record ClientCertificate(Instant notAfter, Severity severity) implements Finding {}
 
+    /**
+     * A signal is beyond its threshold.
+     *
+     * @param members for the round trip, pairs of members
+     */
+    record Slow(Signal signal, List<String> members, double worst, Severity severity) implements Finding {}
+
+    record MixedVersions(Map<String, List<String>> membersByVersion) implements Finding {}
+
+    record DowngradeEnabled(String targetVersion) implements Finding {}
+
+    /** The members' keys were compared. Each group has the same hash; the largest is first. */
+    record Compared(long revision, List<List<String>> groups) implements Finding {
+        @Override
+        public Severity severity() {
+            return groups.size() > 1 ? Severity.CRITICAL : Severity.INFO;
+        }
+    }
+
     /** A check was not possible for these members. */
     record Unchecked(Check check, List<String> members) implements Finding {
         @Override
@@ -133,6 +153,11 @@ public sealed interface Finding {
         QUOTA,
         LAG,
         CERTIFICATE,
+        METRICS,
+        /** Fewer than two members could be hashed. */
+        CONSISTENCY,
+        /** The hashes cover different revisions. */
+        COMPACTION,
         /** Quotas and certificates are unknown until the first probe has finished. */
         PENDING
     }

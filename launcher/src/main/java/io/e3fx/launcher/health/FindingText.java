@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The display text of a finding.
@@ -65,6 +66,19 @@ public record FindingText(String cause, Finding finding, String title, String re
                         list(server.members()));
             case Finding.ClientCertificate client ->
                 words.of("clientCertificate", time(client.notAfter()), expired(client.notAfter(), now));
+            case Finding.Slow slow -> words.of("slow." + slow.signal(), list(slow.members()), slow.worst());
+            case Finding.MixedVersions(var versions) ->
+                words.of(
+                        "versions",
+                        list(versions.entrySet().stream()
+                                .map(version -> version.getKey() + " (" + list(version.getValue()) + ")")
+                                .toList()));
+            case Finding.DowngradeEnabled(String target) -> words.of("downgrade", target);
+            case Finding.Compared(long revision, var groups) ->
+                words.of(
+                        groups.size() > 1 ? "inconsistent" : "consistent",
+                        revision,
+                        groups.stream().map(FindingText::list).collect(Collectors.joining(" \u2260 ")));
             case Finding.Unchecked(Finding.Check check, var members) -> words.of("unchecked." + check, list(members));
         };
     }

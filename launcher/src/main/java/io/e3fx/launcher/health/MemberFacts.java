@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Member properties that rarely change and are expensive to read. Each is absent if it could not be read.
+ * What a member's status does not report. Each is absent if it could not be read.
  *
  * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
  * @param certificate the validity of the certificate presented at the client URL
  */
-public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {
+public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate, MetricsWindow metrics) {
+
+    public static final MemberFacts NONE = new MemberFacts(OptionalLong.empty(), Optional.empty(), MetricsWindow.EMPTY);
 
     /** The fraction of the quota at which a database is reported as nearly full. */
     public static final double QUOTA_WARNING = 0.8;

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.health;
 
+import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
@@ -11,11 +12,13 @@ import io.e3fx.launcher.health.Finding.Severity;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,7 +50,17 @@ public record Observations(
 
     /** Returns the findings, most severe first. The list is empty only if every check ran and passed. */
     public List<Finding> findings() {
-        return Stream.of(quorum(), alarms(), quota(), members(), lag(), elections(), certificates(), unchecked())
+        return Stream.of(
+                        quorum(),
+                        alarms(),
+                        quota(),
+                        members(),
+                        lag(),
+                        elections(),
+                        performance(),
+                        versions(),
+                        certificates(),
+                        unchecked())
                 .flatMap(Function.identity())
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
@@ -196,6 +209,33 @@ public record Observations(
         return count < FREQUENT_ELECTIONS ? Stream.empty() : Stream.of(new Finding.FrequentElections(count));
     }
 
+    private Stream<Finding> performance() {
+        List<ObservedMember> running = cluster.members().stream()
+                .filter(member -> member.observedState() != ObservedState.DOWN && !causes.containsKey(member.name()))
+                .toList();
+        List<Thresholds> measured = running.stream()
+                .flatMap(member -> facts(member).stream().map(known -> new Thresholds(member.name(), known.metrics())))
+                .filter(member -> member.window().isCurrent(now))
+                .toList();
+        return Thresholds.findings(measured, running);
+    }
+
+    private Stream<Finding> versions() {
+        Map<String, List<String>> versions = new TreeMap<>();
+        cluster.members()
+                .forEach(member -> member.status()
+                        .ifPresent(status -> versions.computeIfAbsent(status.version(), _ -> new ArrayList<>())
+                                .add(member.name())));
+        Stream<Finding> downgrade = cluster.members().stream()
+                .filter(member -> member.observedState().isConnected())
+                .flatMap(member -> member.status().flatMap(Maintenance.Status::downgradeTarget).stream())
+                .limit(1)
+                .map(Finding.DowngradeEnabled::new);
+        return versions.size() > 1
+                ? Stream.concat(downgrade, Stream.of(new Finding.MixedVersions(versions)))
+                : downgrade;
+    }
+
     private Stream<Finding> certificates() {
         Predicate<ObservedMember> expires =
                 member -> certificate(member).flatMap(this::urgency).isPresent();
@@ -243,6 +283,12 @@ public record Observations(
                                 member -> member.raftIndex().isEmpty()
                                         && cluster.members().size() > 1),
                         unchecked(Check.PENDING, member -> facts(member).isEmpty()),
+                        unchecked(
+                                Check.METRICS,
+                                member -> facts(member)
+                                        .filter(known ->
+                                                known.metrics().scrapes().isEmpty())
+                                        .isPresent()),
                         unchecked(
                                 Check.QUOTA,
                                 member -> facts(member).isPresent()

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -35,6 +37,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
+    private Optional<Finding.Compared> mismatch = Optional.empty();
 
     /** Starts with the health unknown. */
     public HealthViewModel(KeyspaceSession session, Texts texts, InstantSource clock) {
@@ -81,13 +84,23 @@ public final class HealthViewModel {
         return finding instanceof Finding.NoQuorum ? Optional.of(texts.get("badge.noQuorum")) : Optional.empty();
     }
 
+    /** From the next poll on, reports a mismatch until a later check clears it or a compared member is removed. */
+    void compared(Finding.Compared result) {
+        if (result.severity() == Finding.Severity.CRITICAL) {
+            mismatch = Optional.of(result);
+        } else {
+            mismatch = mismatch.filter(
+                    old -> !old.groups().stream().allMatch(result.groups().getFirst()::containsAll));
+        }
+    }
+
     /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
         Instant now = clock.instant();
         history = history.after(cluster, now);
         Map<String, MemberFacts> facts = new HashMap<>();
         cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
-        List<Finding> found = new Observations(
+        List<Finding> observed = new Observations(
                         cluster,
                         history,
                         facts,
@@ -99,6 +112,12 @@ public final class HealthViewModel {
                                         .isPresent(),
                         now)
                 .findings();
+        List<String> names =
+                cluster.members().stream().map(ObservedMember::name).toList();
+        mismatch =
+                mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
+        List<Finding> found =
+                Stream.concat(mismatch.stream(), observed.stream()).toList();
         badge = found.stream()
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));

@@ -52,8 +52,9 @@ public final class OverviewTool implements Tool {
                 new MembersView(page, members, membership, member -> panes.follow(new Link.MemberLog(member)));
         Optional<MaintenanceView> maintenance = page.session()
                 .maintenance()
-                .map(operations ->
-                        new MaintenanceTool(page, members, operations, commands, () -> panes.open(ID)).view());
+                .map(operations -> new MaintenanceTool(
+                                page, members, operations, commands, () -> panes.open(ID), health::compared)
+                        .view());
 
         FindingsView findings = new FindingsView("findings", text -> {
             if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {

@@ -16,12 +16,14 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.health.Finding;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
@@ -38,6 +40,7 @@ public final class MaintenanceTool {
     private final Page page;
     private final Controls ui;
     private final Runnable showProgress;
+    private final Consumer<Finding.Compared> compared;
     private final MaintenanceViewModel model;
     private final MaintenanceView view;
 
@@ -47,7 +50,9 @@ public final class MaintenanceTool {
             MembersViewModel members,
             ClusterMaintenance maintenance,
             CommandTable commands,
-            Runnable showProgress) {
+            Runnable showProgress,
+            Consumer<Finding.Compared> compared) {
+        this.compared = compared;
         this.page = page;
         this.showProgress = showProgress;
         ui = page.controls("maintenance");
@@ -93,7 +98,7 @@ public final class MaintenanceTool {
 
     private void confirm(Action action) {
 
-        Form form = page.form(action.isRead() ? Icon.SAVE : Icon.WARNING, "maintenance." + action);
+        Form form = page.form(action.isRead() ? MaintenanceView.icon(action) : Icon.WARNING, "maintenance." + action);
         Runnable operation = switch (action) {
             case RECLAIM -> reclaim(form);
             case COMPACT -> compact(form);
@@ -101,6 +106,7 @@ public final class MaintenanceTool {
             case MOVE_LEADER -> moveLeader(form);
             case DEFRAGMENT -> model::defragment;
             case DISARM -> model::disarm;
+            case CHECK -> () -> model.checkConsistency(compared);
         };
         if (action == Action.DEFRAGMENT || action == Action.DISARM) {
             form.cautious();

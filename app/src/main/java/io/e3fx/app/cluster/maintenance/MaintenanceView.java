@@ -96,7 +96,7 @@ public final class MaintenanceView extends VBox {
                 : ui.text(now.action() + ".working", now.member());
     }
 
-    private static Icon icon(Action action) {
+    static Icon icon(Action action) {
         return switch (action) {
             case RECLAIM -> Icon.REFRESH;
             case COMPACT -> Icon.MINIFY;
@@ -104,6 +104,7 @@ public final class MaintenanceView extends VBox {
             case SNAPSHOT -> Icon.SAVE;
             case MOVE_LEADER -> Icon.LEADER;
             case DISARM -> Icon.WARNING;
+            case CHECK -> Icon.CHECK;
         };
     }
 }

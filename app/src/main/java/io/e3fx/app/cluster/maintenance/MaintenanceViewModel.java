@@ -14,12 +14,15 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.FindingText;
 import io.e3fx.text.Sizes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -36,11 +39,12 @@ final class MaintenanceViewModel {
         DEFRAGMENT,
         SNAPSHOT,
         MOVE_LEADER,
-        DISARM;
+        DISARM,
+        CHECK;
 
         /** Whether the operation leaves the cluster unchanged. */
         boolean isRead() {
-            return this == SNAPSHOT;
+            return this == SNAPSHOT || this == CHECK;
         }
 
         /** Whether the operation runs in steps and can be cancelled between them. */
@@ -107,7 +111,7 @@ final class MaintenanceViewModel {
         return switch (action) {
             case RECLAIM ->
                 newestIndex() > 0 && !members().isDenied() && !members().ready().isEmpty();
-            case COMPACT, DEFRAGMENT ->
+            case COMPACT, DEFRAGMENT, CHECK ->
                 members().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
                 members().hasStatus() && !members().snapshotSources(false).isEmpty();
@@ -141,7 +145,7 @@ final class MaintenanceViewModel {
                         : texts.join(
                                 texts.get("maintenance.missing", withReasons(members.missingVoters())),
                                 texts.get("maintenance.RECLAIM.unreachable"));
-            case DEFRAGMENT, MOVE_LEADER -> skipped;
+            case DEFRAGMENT, MOVE_LEADER, CHECK -> skipped;
             case SNAPSHOT -> members.ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped;
             case COMPACT, DISARM -> "";
         };
@@ -213,6 +217,21 @@ final class MaintenanceViewModel {
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
+    /** Compares the members' keys; {@code compared} receives a conclusive result. */
+    void checkConsistency(Consumer<Finding.Compared> compared) {
+        ObservedCluster members = cluster.get();
+        start(
+                Action.CHECK,
+                _ -> {
+                    Outcome result = maintenance.checkConsistency(members);
+                    if (result instanceof Outcome.Checked(Finding.Compared finding)) {
+                        background.mailbox().post(() -> compared.accept(finding));
+                    }
+                    return result;
+                },
+                () -> "");
+    }
+
     void disarm() {
         var alarms = members().alarms();
         start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
@@ -239,7 +258,8 @@ final class MaintenanceViewModel {
                 progress.set(Optional.of(updates.getLast()));
             }
         });
-        List<ObservedMember> skipped = action.hasSteps() ? members().skipped() : List.of();
+        List<ObservedMember> skipped =
+                action.hasSteps() || action == Action.CHECK ? members().skipped() : List.of();
         var _ = background.request(
                 () -> work.run(new Steps(action, steps)),
                 result -> {
@@ -278,6 +298,11 @@ final class MaintenanceViewModel {
                         "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));
             case Outcome.Corrupt(String member, String details) ->
                 texts.get("maintenance.SNAPSHOT.corrupt", member, details);
+            case Outcome.Checked(Finding finding) -> {
+                FindingText text =
+                        FindingText.of(finding, background.scheduler().instant(), texts::get);
+                yield texts.join(texts.get("maintenance.CHECK.done", text.title(), text.remedy()), skipped);
+            }
             case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partly(action, done);
 
             case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);

@@ -6,6 +6,8 @@ import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
+import io.e3fx.launcher.health.MetricsWindow;
+import io.e3fx.launcher.health.Signal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ final class History {
 
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
     private final Map<Metric, Track<Double>> metrics = new EnumMap<>(Metric.class);
+    private final Map<Metric, Track<String>> highest = new EnumMap<>(Metric.class);
     private final Track<Boolean> writes = new Track<>(MAX_WRITE_SILENCE);
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
     private final NavigableSet<Instant> faultTimes = new TreeSet<>();
@@ -82,6 +86,22 @@ final class History {
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
     }
 
+    /** Records the current metrics, given by member name. */
+    void record(Instant at, Map<String, MetricsWindow> windows) {
+        for (Signal signal : Signal.values()) {
+            Metric metric = Metric.valueOf(signal.name());
+            Map<String, Double> values = new TreeMap<>();
+            windows.forEach((name, window) -> window.value(signal).ifPresent(value -> values.put(name, value)));
+            values.values().stream()
+                    .reduce(signal.isLatency() ? Double::max : Double::sum)
+                    .ifPresentOrElse(value -> metric(metric).observe(at, value), metric(metric)::interrupt);
+            values.entrySet().stream()
+                    .filter(member -> member.getValue() > 0)
+                    .max(Map.Entry.comparingByValue())
+                    .ifPresentOrElse(top -> highest(metric).observe(at, top.getKey()), highest(metric)::interrupt);
+        }
+    }
+
     void record(ProbeEvent event) {
         Optional<WriteGap> gap = gaps.accept(event);
         gap.ifPresent(this::add);
@@ -116,6 +136,11 @@ final class History {
 
     Track<Double> metric(Metric metric) {
         return Objects.requireNonNull(metrics.get(metric));
+    }
+
+    /** The member with the highest value of a signal. */
+    Track<String> highest(Metric metric) {
+        return highest.computeIfAbsent(metric, _ -> new Track<>(MAX_SILENCE));
     }
 
     /** The periods in which write probes were acknowledged. */
@@ -346,6 +371,7 @@ final class History {
         }
         lanes.values().removeIf(lane -> lane.roles().isEmpty());
         metrics.values().forEach(track -> track.dropBefore(oldest));
+        highest.values().forEach(track -> track.dropBefore(oldest));
         writes.dropBefore(oldest);
         faultTimes.headSet(oldest).clear();
         events.removeIf(event -> (event instanceof WriteGap gap ? gap.until() : event.at()).isBefore(oldest));

@@ -1,5 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
+import java.util.List;
+
 /** A charted value. */
 enum Metric {
     /** Revisions per second. */
@@ -11,5 +13,39 @@ enum Metric {
     /** The largest lag of a member, in Raft entries. */
     LAG,
     /** The largest database of a member, in bytes. */
-    DB_SIZE
+    DB_SIZE,
+    // The rest are the signals of the same name: the highest latency, or the sum over all members.
+    FSYNC,
+    COMMIT,
+    ROUND_TRIP,
+    PENDING,
+    FAILED,
+    SLOW_APPLIES,
+    WATCHERS,
+    SLOW_WATCHERS;
+
+    /** The charts that are shown together. */
+    enum Charts {
+        STATUS,
+        METRICS;
+
+        /** The series of each chart. */
+        List<List<Metric>> series() {
+            return switch (this) {
+                case STATUS ->
+                    List.of(List.of(REVISIONS), List.of(WRITE_LATENCY, STATUS_LATENCY), List.of(LAG), List.of(DB_SIZE));
+                case METRICS ->
+                    List.of(
+                            List.of(FSYNC, COMMIT),
+                            List.of(ROUND_TRIP),
+                            List.of(PENDING),
+                            List.of(FAILED, SLOW_APPLIES),
+                            List.of(WATCHERS, SLOW_WATCHERS));
+            };
+        }
+
+        List<Metric> metrics() {
+            return series().stream().flatMap(List::stream).sorted().toList();
+        }
+    }
 }

@@ -11,26 +11,19 @@ import javafx.scene.canvas.GraphicsContext;
 /** Draws the charts below the lanes. Each is labelled with its value at the cursor, or else its newest value. */
 record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts, Optional<Instant> cursor) {
 
-    /** The series of each chart. */
-    private static final List<List<Metric>> CHARTS = List.of(
-            List.of(Metric.REVISIONS),
-            List.of(Metric.WRITE_LATENCY, Metric.STATUS_LATENCY),
-            List.of(Metric.LAG),
-            List.of(Metric.DB_SIZE));
-
     private static final double MIN_CHART_EM = 5;
 
     /** A value between two x coordinates. */
     private record Step(double left, double right, double value) {}
 
-    static double minHeight(double em) {
-        return CHARTS.size() * MIN_CHART_EM * em;
+    static double minHeight(List<List<Metric>> charts, double em) {
+        return charts.size() * MIN_CHART_EM * em;
     }
 
-    void paint(double top, double bottom) {
-        double height = (bottom - top) / CHARTS.size();
-        for (int i = 0; i < CHARTS.size(); i++) {
-            chart(CHARTS.get(i), top + i * height + 0.6 * pen.em(), top + (i + 1) * height - 0.3 * pen.em());
+    void paint(List<List<Metric>> charts, double top, double bottom) {
+        double height = (bottom - top) / charts.size();
+        for (int i = 0; i < charts.size(); i++) {
+            chart(charts.get(i), top + i * height + 0.6 * pen.em(), top + (i + 1) * height - 0.3 * pen.em());
         }
     }
 
@@ -52,7 +45,11 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
                 .mapToDouble(Step::value)
                 .max()
                 .orElse(0);
-        double unit = first != Metric.DB_SIZE ? 1 : peak < 1_000 << 10 ? 1 << 10 : 1 << 20;
+        double unit = switch (first) {
+            case DB_SIZE -> peak < 1_000 << 10 ? 1 << 10 : 1 << 20;
+            case FAILED -> 0.1;
+            default -> 1;
+        };
         double max = unit * roundUp(peak / unit);
 
         pen.fill(Ink.GRID, axis.left(), top, axis.right() - axis.left(), 1);

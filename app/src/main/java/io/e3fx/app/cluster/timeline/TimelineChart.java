@@ -36,6 +36,7 @@ public final class TimelineChart extends Region {
     private final Palette palette = new Palette(this::invalidate);
     private final ObjectProperty<Duration> range = new SimpleObjectProperty<>(Duration.ofMinutes(1));
     private final ObjectProperty<Optional<Instant>> marked = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Metric.Charts> charts = new SimpleObjectProperty<>(Metric.Charts.STATUS);
     private final ObservableValue<Boolean> onScreen = onScreen(this);
     private Optional<Double> pointerX = Optional.empty();
     private Subscription updates = Subscription.EMPTY;
@@ -65,6 +66,7 @@ public final class TimelineChart extends Region {
                 event -> point(Optional.of(event.getX() - canvas.getLayoutX()).filter(x -> x >= axis().left())));
         setOnMouseExited(_ -> point(Optional.empty()));
         setOnKeyPressed(this::moveCursor);
+        charts.subscribe((_, _) -> invalidate());
         range.subscribe((_, _) -> invalidate());
         marked.subscribe((_, time) -> {
             setAccessibleText(time.map(at -> String.join(", ", readout(at))).orElse(texts.get("title")));
@@ -88,6 +90,10 @@ public final class TimelineChart extends Region {
         return marked;
     }
 
+    ObjectProperty<Metric.Charts> chartsProperty() {
+        return charts;
+    }
+
     ObservableValue<Boolean> onScreenProperty() {
         return onScreen;
     }
@@ -97,7 +103,7 @@ public final class TimelineChart extends Region {
         double em = palette.font().getSize();
         return snappedTopInset()
                 + LanePainter.height(model.history(), em)
-                + (hasMetrics ? MetricPainter.minHeight(em) : 0)
+                + (hasMetrics ? MetricPainter.minHeight(charts.get().series(), em) : 0)
                 + snappedBottomInset();
     }
 
@@ -181,7 +187,7 @@ public final class TimelineChart extends Region {
         new LanePainter(pen, axis, model.history(), texts).paint();
         if (hasMetrics) {
             new MetricPainter(pen, axis, model.history(), texts, cursor)
-                    .paint(LanePainter.height(model.history(), pen.em()), canvas.getHeight());
+                    .paint(charts.get().series(), LanePainter.height(model.history(), pen.em()), canvas.getHeight());
         }
         cursor.ifPresent(time -> drawCursor(pen, axis.x(time), readout(time)));
     }
@@ -213,10 +219,15 @@ public final class TimelineChart extends Region {
                 .filter(gap -> !time.isBefore(gap.at()) && !time.isAfter(gap.until()))
                 .map(texts::event)
                 .forEach(lines::add);
-        for (Metric metric : hasMetrics ? List.of(Metric.values()) : List.<Metric>of()) {
+        for (Metric metric : hasMetrics ? charts.get().metrics() : List.<Metric>of()) {
             history.metric(metric)
                     .at(time)
-                    .ifPresent(value -> lines.add(texts.get("readout." + metric, texts.value(metric, value))));
+                    .map(value -> texts.get("readout." + metric, texts.value(metric, value)))
+                    .map(line -> history.highest(metric)
+                            .at(time)
+                            .map(name -> texts.get("highest", line, name))
+                            .orElse(line))
+                    .ifPresent(lines::add);
         }
         return lines;
     }

@@ -67,7 +67,9 @@ record TimelineTexts(Texts texts) {
         double rounded = value < 10 ? value : Math.rint(value);
         return switch (metric) {
             case REVISIONS -> get("unit.perSecond", rounded);
-            case STATUS_LATENCY, WRITE_LATENCY -> get("unit.millis", rounded);
+            case STATUS_LATENCY, WRITE_LATENCY, FSYNC, COMMIT, ROUND_TRIP -> get("unit.millis", rounded);
+            case FAILED, SLOW_APPLIES -> get("unit.rare", rounded);
+            case PENDING, WATCHERS, SLOW_WATCHERS -> Texts.number(Math.round(value));
             case LAG -> get("unit.entries", rounded);
             case DB_SIZE -> Sizes.text(Math.round(value));
         };

@@ -65,6 +65,11 @@ final class TimelineView extends BorderPane {
             button.getStyleClass().add(Styles.SMALL);
             return ui.id("range-" + range.toMinutes(), button);
         });
+        Node charts = Nodes.segmented(List.of(Metric.Charts.values()), chart.chartsProperty(), shown -> {
+            ToggleButton button = new ToggleButton(ui.text("charts." + shown));
+            button.getStyleClass().add(Styles.SMALL);
+            return ui.id("charts-" + shown, button);
+        });
         ui.named("probe", probe).setOnAction(_ -> {
             model.probingProperty().set(probe.isSelected());
             update();
@@ -72,7 +77,7 @@ final class TimelineView extends BorderPane {
         status.setId("timeline-status");
         status.setWrapText(true);
         Label legend = Nodes.rigid(Nodes.label(texts.get("legend"), "remark"));
-        HBox header = new HBox(ranges, probe, status, Nodes.spacer(), legend);
+        HBox header = new HBox(ranges, charts, probe, status, Nodes.spacer(), legend);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().addAll("tool-head", "timeline-head");
         return header;

@@ -3,8 +3,13 @@ package io.e3fx.app.cluster.timeline;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.MetricsWindow;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -100,6 +105,14 @@ public final class TimelineViewModel implements AutoCloseable {
                 members.cardsProperty().get(),
                 members.faultsProperty().get(),
                 members.actions()::lastFault));
+        Map<String, MetricsWindow> windows = new HashMap<>();
+        for (ObservedMember member : members.clusterProperty().get().members()) {
+            session.flatMap(open -> open.facts(member))
+                    .map(MemberFacts::metrics)
+                    .filter(window -> member.observedState().isUp() && window.isCurrent(now))
+                    .ifPresent(window -> windows.put(member.name(), window));
+        }
+        history.record(now, windows);
         loop.ifPresent(probes -> {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());

@@ -18,6 +18,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
@@ -156,7 +157,7 @@ public final class ConnectionCheck {
             return Optional.of(endpoint.host());
         }
         begin();
-        String host = TlsProbe.host(endpoint);
+        String host = TlsHandshake.host(endpoint);
         try {
             InetAddress address = InetAddress.getByName(host);
             passed(CheckStep.DNS, address.getHostAddress());
@@ -170,7 +171,7 @@ public final class ConnectionCheck {
     private boolean connect(String address) throws InterruptedException {
         begin();
         String authority = address + ":" + endpoint.port();
-        try (var _ = probe.connect(endpoint)) {
+        try (var _ = probe.handshake().connect(endpoint)) {
             return passed(CheckStep.TCP, authority);
         } catch (SocketTimeoutException _) {
             return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));

@@ -9,6 +9,8 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.health.ConsistencyCheck;
+import io.e3fx.launcher.health.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +38,8 @@ public final class ClusterMaintenance {
     public sealed interface Outcome {
 
         record Done() implements Outcome {}
+
+        record Checked(Finding finding) implements Outcome {}
 
         /** The user cancelled the operation. */
         record Cancelled() implements Outcome {}
@@ -166,6 +170,10 @@ public final class ClusterMaintenance {
     public Outcome snapshot(ObservedCluster cluster, Path file, Monitor monitor) throws EtcdException {
         return run(() ->
                 new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
+    }
+
+    public Outcome checkConsistency(ObservedCluster cluster) throws EtcdException {
+        return run(() -> new Outcome.Checked(new ConsistencyCheck(maintenance, cluster).run()));
     }
 
     private static Outcome run(Work work) throws EtcdException {

@@ -22,7 +22,9 @@ import io.e3fx.launcher.health.Finding.Severity;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.MetricsWindow;
 import io.e3fx.launcher.health.Observations;
+import io.e3fx.launcher.health.Scrape;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +41,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ObservationsTest {
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private String version = "3.5.30";
+    private Optional<String> downgrade = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
     private OptionalLong quotaBytes = OptionalLong.of(1000);
     private Optional<Validity> server = Optional.of(validity(365, 300));
@@ -214,13 +218,27 @@ class ObservationsTest {
                 new MemberRoute(route, List.of(URI.create("http://localhost:2379")), List.of(), report));
     }
 
+    @Test
+    void reportsDowngradeAndMixedVersions() {
+        ObservedMember downgraded = member("a", FOLLOWER, 10);
+        version = "3.6.14";
+        downgrade = Optional.of("3.5.0");
+
+        assertThat(poll(downgraded, member("b", LEADER, 10)))
+                .containsExactly(
+                        new Finding.DowngradeEnabled("3.5.0"),
+                        new Finding.MixedVersions(Map.of("3.5.30", List.of("a"), "3.6.14", List.of("b"))));
+    }
+
     /** Returns the findings for one poll, and checks that each has a title and a remedy. */
     private List<Finding> poll(ObservedMember... members) {
         now = now.plusSeconds(1);
         ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
         history = history.after(cluster, now);
         var facts = Stream.of(members)
-                .collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
+                .collect(Collectors.toMap(
+                        ObservedMember::id,
+                        _ -> new MemberFacts(quotaBytes, server, new MetricsWindow(List.of(Scrape.parse("", now))))));
         List<Finding> findings = new Observations(cluster, history, facts, Map.of(), client, false, now).findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load()::get);
@@ -246,7 +264,7 @@ class ObservationsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                Optional.of(new Maintenance.Status("3.5.30", bytes, 100, OptionalLong.empty(), false, alarms))
+                Optional.of(new Maintenance.Status(version, bytes, 100, OptionalLong.empty(), false, alarms, downgrade))
                         .filter(_ -> observedState.isUp()));
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.MetricsWindow;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +24,7 @@ class MemberRowTest {
 
     private static String database(OptionalLong quota) {
         OptionalLong none = OptionalLong.empty();
-        var status = new Maintenance.Status("3.5.30", 1024, 512, none, false, List.of());
+        var status = new Maintenance.Status("3.5.30", 1024, 512, none, false, List.of(), Optional.empty());
         var member = ObservedMembers.of(
                 "1",
                 "m1",
@@ -41,7 +42,7 @@ class MemberRowTest {
                         member,
                         MemberAppearance.of(member, texts),
                         none,
-                        Optional.of(new MemberFacts(quota, Optional.empty())),
+                        Optional.of(new MemberFacts(quota, Optional.empty(), MetricsWindow.EMPTY)),
                         texts)
                 .database();
     }

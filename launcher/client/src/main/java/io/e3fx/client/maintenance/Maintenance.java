@@ -7,6 +7,7 @@ import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -34,6 +35,7 @@ public interface Maintenance {
      * @param bytesInUse the part that holds data; the rest is reusable, and {@link #defragment} releases it
      * @param quotaBytes the maximum size; absent if the member does not report it, as before etcd 3.6
      * @param alarms the alarms of all members
+     * @param downgradeTarget the version of an enabled downgrade, which etcd reports since 3.6
      */
     record Status(
             String version,
@@ -41,12 +43,16 @@ public interface Maintenance {
             long bytesInUse,
             OptionalLong quotaBytes,
             boolean isLearner,
-            List<Alarm> alarms) {
+            List<Alarm> alarms,
+            Optional<String> downgradeTarget) {
 
         public Status {
             alarms = List.copyOf(alarms);
         }
     }
+
+    /** A hash of a member's keys and their history. Hashes are comparable only if both revisions are equal. */
+    record KeysHash(long revision, long compactRevision, int hash) {}
 
     /** Receives a snapshot in chunks. */
     @FunctionalInterface
@@ -61,6 +67,9 @@ public interface Maintenance {
     }
 
     Status status(Endpoint member) throws EtcdException, InterruptedException;
+
+    /** Hashes the keys up to a revision, or up to the newest if it is 0. The member reads its whole database. */
+    KeysHash hashKeys(Endpoint member, long revision) throws EtcdException, InterruptedException;
 
     /** The cluster's revision, by a linearizable read; absent if no quorum responds. */
     OptionalLong revision() throws EtcdException, InterruptedException;

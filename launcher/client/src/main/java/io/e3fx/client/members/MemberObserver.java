@@ -147,4 +147,13 @@ public final class MemberObserver {
             case UNTOLD -> ObservedState.ROLE_UNKNOWN;
         };
     }
+
+    /** Returns the endpoints of the members that are connected to the leader, or all if there are none. */
+    public static List<Endpoint> preferred(Map<Endpoint, ObservedState> observedStates) {
+        List<Endpoint> connected = observedStates.entrySet().stream()
+                .filter(entry -> entry.getValue().isConnected())
+                .map(Map.Entry::getKey)
+                .toList();
+        return connected.isEmpty() ? List.copyOf(observedStates.keySet()) : connected;
+    }
 }

@@ -15,6 +15,8 @@ import io.e3fx.messages.AlarmType;
 import io.e3fx.messages.AuthUserListRequest;
 import io.e3fx.messages.CompactionRequest;
 import io.e3fx.messages.DefragmentRequest;
+import io.e3fx.messages.HashKVRequest;
+import io.e3fx.messages.HashKVResponse;
 import io.e3fx.messages.MoveLeaderRequest;
 import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.SnapshotResponse;
@@ -53,7 +55,18 @@ final class V3Maintenance implements Maintenance {
                 status.getDbSizeInUse(),
                 status.getDbSizeQuota() > 0 ? OptionalLong.of(status.getDbSizeQuota()) : OptionalLong.empty(),
                 status.getIsLearner(),
-                alarms(status.getErrorsList()));
+                alarms(status.getErrorsList()),
+                Optional.of(status.getDowngradeInfo().getTargetVersion())
+                        .filter(_ -> status.getDowngradeInfo().getEnabled()));
+    }
+
+    @Override
+    public KeysHash hashKeys(Endpoint member, long revision) throws EtcdException, InterruptedException {
+        HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+        HashKVResponse hash =
+                calls.withLongTimeouts(member).call(V3Method.HASH_KV, request).value();
+        return new KeysHash(
+                revision > 0 ? revision : hash.getHeader().getRevision(), hash.getCompactRevision(), hash.getHash());
     }
 
     /** Extracts the alarms from the errors in a Status response. */

@@ -1,31 +1,53 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.tls.Validity;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.doctor.MachineCheck;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** {@code e3fx doctor}: checks the requirements of a local cluster and suggests fixes. */
+/** {@code e3fx doctor}: checks the requirements of a local cluster, or the health of any cluster. */
 @Command(
         name = "doctor",
         description = {
-            "Check the requirements of a local cluster and suggest fixes.",
+            "Check the requirements of a local cluster, or the health of any cluster.",
             "Checks Java, the data directory, disk speed, free space, alarms, the open file"
-                    + " limit, and port conflicts."
+                    + " limit, and port conflicts.",
+            "With --endpoints, observes a v3 cluster and prints the same findings as the app."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {"0:a cluster can run", "1:a problem must be fixed first", "2:invalid arguments"},
-        footer = {"", "Examples:", "  e3fx doctor", "  e3fx doctor demo --json"})
+        exitCodeList = {
+            "0:a cluster can run, or has no critical finding",
+            "1:a problem must be fixed first",
+            "2:invalid arguments"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  e3fx doctor",
+            "  e3fx doctor demo --json",
+            "  e3fx doctor --endpoints https://10.0.0.1:2379 --cacert ca.pem --user root"
+        })
 public final class DoctorCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -36,13 +58,39 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final JsonOption json = new JsonOption();
 
+    @Mixin
+    private final LoginOptions login;
+
+    @Option(names = "--endpoints", paramLabel = "URL[,URL]", description = "Client URLs of a cluster to examine.")
+    private Optional<String> endpoints = Optional.empty();
+
+    @Option(
+            names = "--metrics-url",
+            paramLabel = "URL",
+            description = "One member's metrics listener; the others are tried at the same port.")
+    private Optional<String> metricsUrl = Optional.empty();
+
+    @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            converter = TimeSpanOption.class,
+            description = "How long to observe (default: 30s, in which etcd measures each round trip once).")
+    private Duration window = Duration.ofSeconds(30);
+
+    @Option(names = "--consistency", description = "Also compare HashKV, for which each member reads its database.")
+    private boolean checksConsistency;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     public DoctorCommand(CommandContext context) {
+        this.login = new LoginOptions(context);
         this.context = context;
     }
 
     @Override
-    public Integer call() throws CommandFailure, InterruptedException {
-        List<MachineFinding> findings = new MachineCheck(context.cluster(cluster.name())).findings();
+    public Integer call() throws CommandFailure, IOException, InterruptedException {
+        List<MachineFinding> findings = endpoints.isPresent() ? examine(endpoints.get()) : checkMachine();
         if (json.isWanted()) {
             context.print(List.of(
                     JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
@@ -51,6 +99,42 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         boolean canRun = findings.stream().noneMatch(found -> found.verdict() == MachineFinding.Verdict.FAIL);
         return canRun ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private List<MachineFinding> checkMachine() throws CommandFailure, InterruptedException {
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!List.of("--json", "--cluster").contains(option.longestName())) {
+                throw invalid(option.longestName() + " requires --endpoints");
+            }
+        }
+        return new MachineCheck(context.cluster(cluster.name())).findings();
+    }
+
+    private List<MachineFinding> examine(String urls) throws IOException, InterruptedException {
+        if (cluster.name().isPresent()) {
+            throw invalid("specify either a local cluster or --endpoints");
+        }
+        if (window.toSeconds() < 5 || window.compareTo(Duration.ofHours(1)) > 0) {
+            throw invalid("--window must be between 5s and 1h");
+        }
+        List<Endpoint> members;
+        Optional<Endpoint> metrics;
+        try {
+            members = Endpoint.parseList(urls, login.tlsFiles().isConfigured());
+            metrics = metricsUrl.map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics$", "")));
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+        ClientOptions options = login.clientOptions(Duration.ofSeconds(5));
+        Optional<Validity> certificate = login.tlsFiles().clientCertificate("").map(Validity::of);
+        if (context.console().isTerminal()) {
+            context.console().err().println("Observing the cluster for " + window.toSeconds() + " s...");
+        }
+        return new HealthReport(options, metrics, certificate).examine(members, window, checksConsistency);
+    }
+
+    private ParameterException invalid(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     private static List<String> lines(List<MachineFinding> findings, AnsiColours colours) {

@@ -1,16 +1,11 @@
 package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -22,9 +17,9 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.SnapshotUsage;
-import io.e3fx.launcher.usage.Space;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
@@ -37,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -104,29 +98,8 @@ public final class DuCommand implements Callable<Integer> {
     @Option(names = "--separator", paramLabel = "CHAR", description = "Character that ends a prefix (default: /).")
     private char separator = TreePath.SLASH;
 
-    @Option(
-            names = "--user",
-            paramLabel = "USER[:PASSWORD]",
-            description = "User to authenticate as; prompts if the password is omitted (default: $ETCDCTL_USER).")
-    private Optional<String> user = Optional.empty();
-
-    @Option(
-            names = "--cacert",
-            paramLabel = "FILE",
-            description = "CA certificates in PEM format (default: $ETCDCTL_CACERT, or Java's trust store).")
-    private Optional<String> caFile = Optional.empty();
-
-    @Option(
-            names = "--cert",
-            paramLabel = "FILE",
-            description = "Client certificate in PEM format (default: $ETCDCTL_CERT).")
-    private Optional<String> certFile = Optional.empty();
-
-    @Option(
-            names = "--key",
-            paramLabel = "FILE",
-            description = "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY).")
-    private Optional<String> keyFile = Optional.empty();
+    @Mixin
+    private final LoginOptions login;
 
     @Option(
             names = "--timeout",
@@ -141,6 +114,7 @@ public final class DuCommand implements Callable<Integer> {
 
     public DuCommand(CommandContext context) {
         this.context = context;
+        this.login = new LoginOptions(context);
     }
 
     @Override
@@ -203,7 +177,7 @@ public final class DuCommand implements Callable<Integer> {
     private List<Endpoint> members() throws CommandFailure, ClusterException {
         if (endpoints.isPresent()) {
             try {
-                return Endpoint.parseList(endpoints.get(), tlsFiles().isConfigured());
+                return Endpoint.parseList(endpoints.get(), login.tlsFiles().isConfigured());
             } catch (IllegalArgumentException e) {
                 throw invalid("--endpoints: " + e.getMessage());
             }
@@ -217,11 +191,9 @@ public final class DuCommand implements Callable<Integer> {
     }
 
     private Usage scan(List<Endpoint> members) throws CommandFailure, IOException, InterruptedException {
-        ClientOptions anonymous = anonymousOptions();
-        Optional<String> login = orVariable(user, "ETCDCTL_USER");
-        ClientOptions options = login.isPresent() ? anonymous.withCredentials(credentials(login.get())) : anonymous;
+        ClientOptions options = login.clientOptions(timeout);
         try (V3Client client = new V3Client(members, options)) {
-            return new ClusterScan(client, member -> quota(member, anonymous), Thread::sleep)
+            return new ClusterScan(client, new FactsReader(options, Optional.empty())::quota, Thread::sleep)
                     .run(
                             Bytes.of(prefix),
                             separator,
@@ -244,46 +216,6 @@ public final class DuCommand implements Callable<Integer> {
     private void status(String text) {
         if (context.console().isTerminal()) {
             context.console().err().printf("\r%-50s\r", text).flush();
-        }
-    }
-
-    private ClientOptions anonymousOptions() throws IOException {
-        ClientLimits limits = ClientLimits.defaults();
-        ClientOptions options =
-                ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
-        TlsFiles files = tlsFiles();
-        return files.isConfigured()
-                ? options.withTls(files.context()).withCertificateUser(files.commonName(""))
-                : options;
-    }
-
-    private TlsFiles tlsFiles() {
-        return new TlsFiles(
-                orVariable(caFile, "ETCDCTL_CACERT").map(Path::of),
-                orVariable(certFile, "ETCDCTL_CERT").map(Path::of),
-                orVariable(keyFile, "ETCDCTL_KEY").map(Path::of));
-    }
-
-    private Credentials credentials(String login) throws IOException {
-        int colon = login.indexOf(':');
-        if (colon >= 0) {
-            return new Credentials(login.substring(0, colon), login.substring(colon + 1));
-        }
-        // Prompt on standard error, to keep the prompt out of the JSON output.
-        context.console().err().print("Password: ");
-        return new Credentials(login, context.console().readPassword(""));
-    }
-
-    private Optional<String> orVariable(Optional<String> option, String variable) {
-        return option.or(() -> Optional.ofNullable(context.environment().get(variable)))
-                .filter(text -> !text.isBlank());
-    }
-
-    private static OptionalLong quota(Endpoint member, ClientOptions options) throws InterruptedException {
-        try (V2Client http = new V2Client(List.of(member), options)) {
-            return Space.quotaIn(http.send(RawRequest.of("GET", "/metrics")).body());
-        } catch (EtcdException _) {
-            return OptionalLong.empty();
         }
     }
 }

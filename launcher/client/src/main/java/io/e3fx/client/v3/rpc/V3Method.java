@@ -12,6 +12,7 @@ import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.CompactionResponse;
 import io.e3fx.messages.DefragmentResponse;
 import io.e3fx.messages.DeleteRangeResponse;
+import io.e3fx.messages.HashKVResponse;
 import io.e3fx.messages.LeaseGrantResponse;
 import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseLeasesResponse;
@@ -111,6 +112,8 @@ public record V3Method<A extends Message>(
     public static final V3Method<StatusResponse> STATUS =
             read("Maintenance/Status", "maintenance/status", StatusResponse.parser(), StatusResponse::getHeader);
 
+    public static final V3Method<HashKVResponse> HASH_KV =
+            read("Maintenance/HashKV", "maintenance/hashkv", HashKVResponse.parser(), HashKVResponse::getHeader);
     public static final V3Method<CompactionResponse> COMPACT =
             write("KV/Compact", "kv/compaction", CompactionResponse.parser(), CompactionResponse::getHeader);
 

@@ -1,0 +1,123 @@
+package io.e3fx.client.tls;
+
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Tunnel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Reads a server's certificate by the route that the clients take. Thread-safe.
+ *
+ * @param limit the connect and read timeout
+ */
+public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration limit) {
+
+    /** How long to wait for a rejection. A server sends it right after the handshake, so a short wait is enough. */
+    private static final int REJECTION_MILLIS = 150;
+
+    public static TlsHandshake of(ClientOptions options, Duration limit) {
+        return new TlsHandshake(
+                options.tls(),
+                options.environment().network().map(Tunnel.class::cast).or(options::tunnel),
+                limit);
+    }
+
+    /** Returns the certificate if both sides accept each other. */
+    public X509Certificate verified(Endpoint endpoint) throws IOException, GeneralSecurityException {
+        return handshake(context.isPresent() ? context.get() : SSLContext.getDefault(), endpoint, true);
+    }
+
+    public X509Certificate unverified(Endpoint endpoint) throws IOException {
+        return handshake(trustingAll(), endpoint, false);
+    }
+
+    /**
+     * Returns the validity period of the server's certificate, even if it has expired; empty if no handshake succeeds.
+     */
+    public Optional<Validity> validity(Endpoint endpoint) {
+        try {
+
+            try {
+                SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
+                return Optional.of(Validity.of(handshake(used, endpoint, false)));
+            } catch (SSLException _) {
+                return Optional.of(Validity.of(unverified(endpoint)));
+            }
+        } catch (IOException | GeneralSecurityException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Opens a TCP connection by the route that the clients take. */
+    public Socket connect(Endpoint endpoint) throws IOException {
+        if (tunnel.isPresent()) {
+            return tunnel.get().connect(endpoint, limit);
+        }
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(limit.toMillis()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Returns the host as it appears in certificates, without IPv6 brackets. */
+    public static String host(Endpoint endpoint) {
+        String host = endpoint.host();
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
+        int millis = Math.toIntExact(limit.toMillis());
+        String host = host(endpoint);
+        int port = endpoint.port();
+        try (Socket plain = connect(endpoint)) {
+
+            plain.setSoTimeout(millis);
+            try (SSLSocket socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host, port, true)) {
+                if (checksName) {
+                    SSLParameters parameters = socket.getSSLParameters();
+                    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                    socket.setSSLParameters(parameters);
+                }
+                socket.startHandshake();
+                if (socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
+                    if (checksName) {
+                        waitForRejection(socket);
+                    }
+                    return certificate;
+                }
+                throw new SSLException("unsupported certificate type");
+            }
+        }
+    }
+
+    /** Waits for a rejection of the client certificate, which in TLS 1.3 arrives only after the handshake. */
+    private static void waitForRejection(SSLSocket socket) throws IOException {
+        socket.setSoTimeout(REJECTION_MILLIS);
+        socket.getOutputStream().flush();
+        try {
+            int _ = socket.getInputStream().read();
+        } catch (SocketTimeoutException _) {
+            // No rejection arrived: the server is waiting for a request.
+        }
+    }
+
+    /** Returns a context that trusts any certificate. It is used only to inspect certificates, never to send data. */
+    private static SSLContext trustingAll() throws IOException {
+        return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF).context();
+    }
+}

@@ -1,0 +1,73 @@
+package io.e3fx.launcher.health;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.Maintenance.KeysHash;
+import io.e3fx.client.members.MaintenanceMembers;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Compares the voters' {@code HashKV} at one revision, one member at a time. Blocks. */
+public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster) {
+
+    /** Repeats a check that did not pass, because a concurrent compaction may be the reason. */
+    public Finding run() throws EtcdException, InterruptedException {
+        Finding first = compare();
+        return first.severity() == Finding.Severity.INFO ? first : compare();
+    }
+
+    private Finding compare() throws EtcdException, InterruptedException {
+        List<ObservedMember> members = new MaintenanceMembers(cluster).ready();
+        OptionalLong current = members.size() < 2 ? OptionalLong.empty() : maintenance.revision();
+        if (current.isEmpty()) {
+            return new Finding.Unchecked(Finding.Check.CONSISTENCY, List.of());
+        }
+        long revision = Math.max(current.getAsLong(), cluster.etcdIndex().orElse(0));
+        Map<Optional<KeysHash>, List<String>> groups = new LinkedHashMap<>();
+        for (ObservedMember member : members) {
+            Optional<KeysHash> hash = hash(new Endpoint(member.clientUrl().orElseThrow()), revision);
+            groups.computeIfAbsent(hash, _ -> new ArrayList<>()).add(member.name());
+        }
+        List<KeysHash> hashes =
+                groups.keySet().stream().flatMap(Optional::stream).toList();
+        long compacted = hashes.isEmpty() ? 0 : hashes.getFirst().compactRevision();
+        if (hashes.isEmpty()
+                || hashes.stream()
+                        .anyMatch(hash -> hash.revision() != revision || hash.compactRevision() != compacted)) {
+            return new Finding.Unchecked(Finding.Check.COMPACTION, List.of());
+        }
+        return new Finding.Compared(
+                revision,
+                groups.values().stream()
+                        .map(names -> names.stream().sorted().toList())
+                        .sorted(Comparator.comparingInt(names -> -names.size()))
+                        .toList());
+    }
+
+    /** Returns empty if the member lacks the revision although it has applied the whole log, so it has lost writes. */
+    private Optional<KeysHash> hash(Endpoint member, long revision) throws EtcdException, InterruptedException {
+        maintenance.catchUp(member);
+        try {
+            return Optional.of(maintenance.hashKeys(member, revision));
+        } catch (RejectedException rejected) {
+            if (rejected.details().contains("future revision")) {
+                return Optional.empty();
+            }
+            if (!rejected.is(Reason.COMPACTED)) {
+                throw rejected;
+            }
+            // Older versions of etcd reject the revision of the last compaction, even if it is the newest.
+            return Optional.of(maintenance.hashKeys(member, 0));
+        }
+    }
+}

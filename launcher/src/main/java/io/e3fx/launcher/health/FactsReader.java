@@ -1,0 +1,120 @@
+package io.e3fx.launcher.health;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.tls.TlsHandshake;
+import io.e3fx.client.tls.Validity;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.usage.Space;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Reads the metrics and certificates of members. It never sends a password. Thread-safe; reads block. */
+public final class FactsReader {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long MAX_METRICS_BYTES = 4 << 20;
+
+    private final ClientOptions options;
+    private final Optional<Endpoint> metricsUrl;
+
+    /** Where the metrics were last found, by client URL. */
+    private final Map<Endpoint, Endpoint> sources = new ConcurrentHashMap<>();
+
+    /** {@code metricsUrl} is the metrics listener of one member. The others are tried at that port on their own hosts. */
+    public FactsReader(ClientOptions client, Optional<Endpoint> metricsUrl) {
+        ClientOptions plain = ClientOptions.defaults()
+                .in(client.environment())
+                .withTunnel(client.tunnel())
+                .withListener(client.listener());
+        this.options = client.tls().map(plain::withTls).orElse(plain);
+        this.metricsUrl = metricsUrl;
+    }
+
+    /** Adds a scrape to the known facts. A member that is down is asked only for its certificate, which may be the cause. */
+    public MemberFacts read(ObservedMember member, MemberFacts known, Duration window, boolean readsCertificate)
+            throws InterruptedException {
+        Optional<Validity> certificate = !readsCertificate
+                ? known.certificate()
+                : member.clientUrl()
+                        .map(Endpoint::new)
+                        .filter(Endpoint::isSecure)
+                        .flatMap(TlsHandshake.of(options, TIMEOUT)::validity);
+        if (!member.observedState().isUp()) {
+            return new MemberFacts(known.quotaBytes(), certificate, known.metrics());
+        }
+        Optional<Scrape> scrape = scrape(member);
+        OptionalLong quota = member.status().stream()
+                .flatMap(status -> Stream.of(
+                        status.quotaBytes(), scrape.map(Scrape::quotaBytes).orElse(known.quotaBytes())))
+                .flatMapToLong(OptionalLong::stream)
+                .findFirst();
+        return new MemberFacts(
+                quota,
+                certificate,
+                scrape.filter(own -> isFrom(member, own))
+                        .map(next -> known.metrics().with(next, window))
+                        .orElse(MetricsWindow.EMPTY));
+    }
+
+    /** Returns the member's own metrics, or else those at its client URL, which behind a proxy may be another member's. */
+    private Optional<Scrape> scrape(ObservedMember member) throws InterruptedException {
+        Endpoint client = new Endpoint(member.clientUrl().orElseThrow());
+        Set<Endpoint> candidates = new LinkedHashSet<>();
+        Optional.ofNullable(sources.get(client)).ifPresent(candidates::add);
+        metricsUrl.ifPresent(url ->
+                candidates.addAll(List.of(url, Endpoint.parse(client.host() + ":" + url.port(), url.isSecure()))));
+        candidates.add(client);
+        Optional<Scrape> proxied = Optional.empty();
+        for (Endpoint source : candidates) {
+            Optional<Scrape> scrape = get(source, TIMEOUT)
+                    .map(text -> Scrape.parse(text, options.scheduler().instant()));
+            if (scrape.isPresent() && isFrom(member, scrape.get())) {
+                sources.put(client, source);
+                return scrape;
+            }
+            proxied = source.equals(client) ? scrape : proxied;
+        }
+        return proxied;
+    }
+
+    private static boolean isFrom(ObservedMember member, Scrape scrape) {
+        return scrape.memberId().equals(Optional.of(member.id()));
+    }
+
+    public OptionalLong quota(Endpoint member) throws InterruptedException {
+        return metrics(member, TIMEOUT).map(Space::quotaIn).orElse(OptionalLong.empty());
+    }
+
+    /** Returns the text of {@code /metrics} for the member with this client URL. */
+    public Optional<String> metrics(Endpoint member, Duration timeout) throws InterruptedException {
+        return get(sources.getOrDefault(member, member), timeout);
+    }
+
+    private Optional<String> get(Endpoint source, Duration timeout) throws InterruptedException {
+        ClientLimits usual = ClientLimits.defaults();
+        ClientLimits limits = new ClientLimits(
+                usual.connectTimeout(),
+                timeout,
+                timeout,
+                MAX_METRICS_BYTES,
+                usual.maxEventBytes(),
+                usual.maxTargetBytes());
+        try (V2Client http = new V2Client(List.of(source), options.withLimits(limits))) {
+            return Optional.of(http.send(RawRequest.of("GET", "/metrics")).body());
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
+    }
+}

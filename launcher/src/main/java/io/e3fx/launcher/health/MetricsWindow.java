@@ -1,0 +1,120 @@
+package io.e3fx.launcher.health;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The recent scrapes of one process, oldest first. Empty if the last attempt failed. etcd's counters cover its whole
+ * uptime, so only their increase says anything about the present.
+ */
+public record MetricsWindow(List<Scrape> scrapes) {
+
+    public static final MetricsWindow EMPTY = new MetricsWindow(List.of());
+
+    /** The time between scrapes. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /** Adds a scrape, and drops those that are older than {@code length} or precede a restart. */
+    public MetricsWindow with(Scrape next, Duration length) {
+        Stream<Scrape> kept = scrapes.stream()
+                .filter(old ->
+                        old.at().isBefore(next.at()) && !old.at().plus(length).isBefore(next.at()))
+                .filter(old -> !hasRestarted(old, next));
+        return new MetricsWindow(Stream.concat(kept, Stream.of(next)).toList());
+    }
+
+    private static boolean hasRestarted(Scrape old, Scrape next) {
+        String fsyncs = Signal.FSYNC.metric();
+        return !old.value(Scrape.START_TIME, "").equals(next.value(Scrape.START_TIME, ""))
+                || old.value(fsyncs, "").orElse(0) > next.value(fsyncs, "").orElse(0);
+    }
+
+    /** Whether the window describes the present, which it does not after a pause in polling. */
+    public boolean isCurrent(Instant now) {
+        return !scrapes.isEmpty()
+                && scrapes.getLast().at().plus(INTERVAL.multipliedBy(3)).isAfter(now);
+    }
+
+    /**
+     * Returns the p99 of a disk operation or the mean round trip to the slowest peer in milliseconds, the rate of a
+     * counter per second, or the newest value of a gauge. Empty if nothing was measured.
+     */
+    public OptionalDouble value(Signal signal) {
+        if (scrapes.isEmpty()) {
+            return OptionalDouble.empty();
+        }
+        return switch (signal) {
+            case FSYNC, COMMIT -> p99Millis(buckets(signal));
+            case ROUND_TRIP ->
+                scrapes.getLast().samples().keySet().stream()
+                        .map(Scrape.Series::peerId)
+                        .distinct()
+                        .flatMapToDouble(peer -> roundTripMillis(peer).stream())
+                        .max();
+            case FAILED, SLOW_APPLIES ->
+                seconds() > 0 && scrapes.getLast().value(signal.metric(), "").isPresent()
+                        ? OptionalDouble.of(increase(signal.metric(), "") / seconds())
+                        : OptionalDouble.empty();
+            case PENDING, WATCHERS, SLOW_WATCHERS -> scrapes.getLast().value(signal.metric(), "");
+        };
+    }
+
+    double seconds() {
+        return Duration.between(scrapes.getFirst().at(), scrapes.getLast().at()).toMillis() / 1e3;
+    }
+
+    /** Returns the mean, because etcd records only a smoothed value every 30 s, which is too few for a percentile. */
+    OptionalDouble roundTripMillis(String peerId) {
+        String name = Signal.ROUND_TRIP.metric();
+        double count = increase(name + "_count", peerId);
+        return count > 0 ? OptionalDouble.of(1e3 * increase(name + "_sum", peerId) / count) : OptionalDouble.empty();
+    }
+
+    double increase(String name, String peerId) {
+        return Math.max(
+                0,
+                scrapes.getLast().value(name, peerId).orElse(0)
+                        - scrapes.getFirst().value(name, peerId).orElse(0));
+    }
+
+    /** Counts the operations that certainly took longer, so not those in the bucket that contains the limit. */
+    double countAbove(Signal signal, double millis) {
+        Map.Entry<Double, Double> bucket = buckets(signal).ceilingEntry(millis);
+        return bucket == null ? 0 : increase(signal.metric(), "") - bucket.getValue();
+    }
+
+    /** The cumulative counts by upper bound in milliseconds. */
+    private NavigableMap<Double, Double> buckets(Signal signal) {
+        NavigableMap<Double, Double> buckets = new TreeMap<>();
+        scrapes.getLast().samples().forEach((series, count) -> {
+            if (series.name().equals(signal.metric())) {
+                buckets.put(
+                        1e3 * series.bound(),
+                        count - scrapes.getFirst().samples().getOrDefault(series, 0.0));
+            }
+        });
+        return buckets;
+    }
+
+    /** Interpolates like Prometheus' {@code histogram_quantile}. */
+    private static OptionalDouble p99Millis(NavigableMap<Double, Double> buckets) {
+        double rank = buckets.isEmpty() ? 0 : 0.99 * buckets.lastEntry().getValue();
+        double lower = 0;
+        double below = 0;
+        for (Map.Entry<Double, Double> bucket : buckets.entrySet()) {
+            if (rank > 0 && bucket.getValue() >= rank) {
+                double width = bucket.getKey().isInfinite() ? 0 : bucket.getKey() - lower;
+                return OptionalDouble.of(lower + width * (rank - below) / (bucket.getValue() - below));
+            }
+            lower = bucket.getKey();
+            below = bucket.getValue();
+        }
+        return OptionalDouble.empty();
+    }
+}

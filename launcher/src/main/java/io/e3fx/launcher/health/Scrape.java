@@ -1,0 +1,65 @@
+package io.e3fx.launcher.health;
+
+import io.e3fx.launcher.usage.Space;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The samples that the health checks need from one response of {@code /metrics}.
+ *
+ * @param memberId absent if the metrics do not name their member
+ */
+public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBytes, Map<Series, Double> samples) {
+
+    static final String START_TIME = "process_start_time_seconds";
+
+    private static final String NUMBER = "\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?";
+    private static final Pattern SAMPLE = Pattern.compile("(\\w+)(\\{.*})? (" + NUMBER + ")(?: \\d+)?");
+    private static final Pattern BOUND = Pattern.compile("\\ble=\"(" + NUMBER + ")\"");
+    private static final Pattern PEER = Pattern.compile("\\bTo=\"(\\w+)\"");
+    private static final Pattern ID = Pattern.compile("\netcd_server_id\\{.*server_id=\"(\\w+)\"");
+    private static final List<String> NAMES = Stream.concat(
+                    Stream.of(START_TIME), Stream.of(Signal.values()).map(Signal::metric))
+            .toList();
+
+    /**
+     * A time series.
+     *
+     * @param peerId empty unless it describes a link
+     * @param bound the upper bound of a histogram bucket; otherwise infinite
+     */
+    public record Series(String name, String peerId, double bound) {}
+
+    /** Parses Prometheus' text format, skipping malformed lines. */
+    public static Scrape parse(String text, Instant at) {
+        Map<Series, Double> samples = text.lines()
+                .filter(line -> NAMES.stream().anyMatch(line::startsWith))
+                .map(SAMPLE::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.toUnmodifiableMap(
+                        Scrape::series, line -> Double.valueOf(line.group(3)), Double::sum));
+        return new Scrape(at, find(ID, text), Space.quotaIn(text), samples);
+    }
+
+    OptionalDouble value(String name, String peerId) {
+        Double value = samples.get(new Series(name, peerId, Double.POSITIVE_INFINITY));
+        return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+    }
+
+    private static Series series(Matcher line) {
+        double bound = find(BOUND, line.group()).map(Double::valueOf).orElse(Double.POSITIVE_INFINITY);
+        return new Series(line.group(1), find(PEER, line.group()).orElse(""), bound);
+    }
+
+    private static Optional<String> find(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
+    }
+}

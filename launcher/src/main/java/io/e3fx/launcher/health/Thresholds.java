@@ -1,0 +1,86 @@
+package io.e3fx.launcher.health;
+
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.health.Finding.Severity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies etcd's thresholds to one member's metrics. Its alerts (contrib/mixin) limit the p99. Its FAQ recommends a p99
+ * that many working clusters miss, so that is reported only if most operations miss it.
+ */
+record Thresholds(String member, MetricsWindow window) {
+
+    private static final double FSYNC_RECOMMENDED_MILLIS = 10;
+    private static final double FSYNC_ALERT_MILLIS = 500;
+    private static final double FSYNC_CRITICAL_MILLIS = 1000;
+    private static final double COMMIT_RECOMMENDED_MILLIS = 25;
+    private static final double COMMIT_ALERT_MILLIS = 250;
+    private static final double ROUND_TRIP_ALERT_MILLIS = 150;
+    private static final double FAILED_ALERT_PER_SECOND = 5;
+
+    /** etcd defines a slow apply (100 ms), but not how many are too many. */
+    private static final double MAX_SLOW_APPLIES_PER_SECOND = 0.2;
+
+    /** On a quiet cluster, a single outlier would otherwise be the p99. */
+    private static final int MIN_OCCURRENCES = 3;
+
+    Optional<Finding.Slow> check(Signal signal) {
+        double value = window.value(signal).orElse(0);
+        boolean isSlow = switch (signal) {
+            case FSYNC -> exceeds(signal, 0.99, FSYNC_ALERT_MILLIS) || exceeds(signal, 0.5, FSYNC_RECOMMENDED_MILLIS);
+            case COMMIT ->
+                exceeds(signal, 0.99, COMMIT_ALERT_MILLIS) || exceeds(signal, 0.5, COMMIT_RECOMMENDED_MILLIS);
+            case FAILED -> value > FAILED_ALERT_PER_SECOND;
+            case SLOW_APPLIES ->
+                value > MAX_SLOW_APPLIES_PER_SECOND && window.increase(signal.metric(), "") >= MIN_OCCURRENCES;
+            // Every watcher that starts in the past is briefly slow.
+            case SLOW_WATCHERS ->
+                window.scrapes().reversed().stream()
+                                .takeWhile(scrape ->
+                                        scrape.value(signal.metric(), "").orElse(0) > 0)
+                                .count()
+                        >= MIN_OCCURRENCES;
+            case ROUND_TRIP, PENDING, WATCHERS -> false;
+        };
+        boolean isCritical = signal == Signal.FSYNC && exceeds(signal, 0.99, FSYNC_CRITICAL_MILLIS);
+        Severity severity = isCritical ? Severity.CRITICAL : Severity.WARNING;
+        return isSlow ? Optional.of(new Finding.Slow(signal, List.of(member), value, severity)) : Optional.empty();
+    }
+
+    Stream<Finding.Slow> checkLink(ObservedMember peer) {
+        String link = Stream.of(member, peer.name()).sorted().collect(Collectors.joining(" \u2194 "));
+        return window.roundTripMillis(peer.id()).stream()
+                .filter(millis -> millis > ROUND_TRIP_ALERT_MILLIS)
+                .mapToObj(millis -> new Finding.Slow(Signal.ROUND_TRIP, List.of(link), millis, Severity.WARNING));
+    }
+
+    private boolean exceeds(Signal signal, double quantile, double millis) {
+        double slow = window.countAbove(signal, millis);
+        return slow >= MIN_OCCURRENCES && slow > (1 - quantile) * window.increase(signal.metric(), "");
+    }
+
+    /** Returns at most one finding per signal, for these members and the links from them to {@code peers}. */
+    static Stream<Finding> findings(List<Thresholds> members, List<ObservedMember> peers) {
+        return Stream.of(Signal.values())
+                .flatMap(signal -> members.stream()
+                        .flatMap(member -> signal == Signal.ROUND_TRIP
+                                ? peers.stream().flatMap(member::checkLink)
+                                : member.check(signal).stream())
+                        .reduce(Thresholds::merge)
+                        .stream());
+    }
+
+    private static Finding.Slow merge(Finding.Slow a, Finding.Slow b) {
+        return new Finding.Slow(
+                a.signal(),
+                Stream.concat(a.members().stream(), b.members().stream())
+                        .distinct()
+                        .toList(),
+                Math.max(a.worst(), b.worst()),
+                Collections.min(List.of(a.severity(), b.severity())));
+    }
+}

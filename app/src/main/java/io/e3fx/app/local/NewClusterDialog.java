@@ -140,11 +140,11 @@ public final class NewClusterDialog extends RequestDialog {
         ClusterSpec spec;
         try {
             spec = new ClusterSpec(
-                    OptionalInt.of(members.get()),
-                    OptionalInt.empty(),
-                    Optional.empty(),
-                    memory.value(),
-                    from.path().map(SavedCluster::new));
+                            OptionalInt.of(members.get()),
+                            OptionalInt.empty(),
+                            Optional.empty(),
+                            from.path().map(SavedCluster::new))
+                    .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
             showError(texts.get("clusterMemory.invalid"));
             return;

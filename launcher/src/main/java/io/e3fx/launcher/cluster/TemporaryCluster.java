@@ -11,8 +11,6 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,15 +46,7 @@ public final class TemporaryCluster implements AutoCloseable {
         PortReservation reserved = PortReservation.take();
         ports = reserved;
         LocalCluster opened = LocalCluster.open(
-                home.folder(ClusterName.DEFAULT),
-                new ClusterSpec(
-                        spec.members(),
-                        OptionalInt.of(reserved.basePort()),
-                        Optional.empty(),
-                        spec.memory(),
-                        spec.from()),
-                runtime,
-                _ -> {});
+                home.folder(ClusterName.DEFAULT), spec.withBasePort(reserved.basePort()), runtime, _ -> {});
         cluster = opened;
         opened.start();
         try {

@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli.cluster;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.Interruption;
-import io.e3fx.launcher.cli.command.MemoryOption;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.TemporaryCluster;
@@ -91,7 +90,7 @@ public final class RunCommand implements Callable<Integer> {
     private Optional<Path> from = Optional.empty();
 
     @Mixin
-    private final MemoryOption memory = new MemoryOption();
+    private final ClusterOptions options = new ClusterOptions();
 
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The program and its arguments.")
     private List<String> command = new ArrayList<>();
@@ -126,12 +125,8 @@ public final class RunCommand implements Callable<Integer> {
 
     private ClusterSpec clusterSpec() {
         try {
-            return new ClusterSpec(
-                    OptionalInt.of(members),
-                    OptionalInt.empty(),
-                    Optional.empty(),
-                    memory.value(),
-                    from.map(SavedCluster::new));
+            return options.applyTo(new ClusterSpec(
+                    OptionalInt.of(members), OptionalInt.empty(), Optional.empty(), from.map(SavedCluster::new)));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -4,7 +4,6 @@ import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
-import io.e3fx.launcher.cli.command.MemoryOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -95,7 +94,7 @@ public final class UpCommand implements Callable<Integer> {
     private Optional<String> hostWhitelist = Optional.empty();
 
     @Mixin
-    private final MemoryOption memory = new MemoryOption();
+    private final ClusterOptions options = new ClusterOptions();
 
     @Option(
             names = {"-d", "--detach"},
@@ -165,19 +164,19 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private boolean isChangedWhileRunning(KnownCluster known) throws ClusterException {
-        if (memory.value().isEmpty() || !known.exists()) {
+        if (options.memory().isEmpty() || !known.exists()) {
             return false;
         }
         ClusterStatus before = known.readStatus();
         return before.ownership() == ClusterStatus.Ownership.DETACHED
                 && before.isRunning()
-                && !before.layout().settings().memory().equals(memory.value());
+                && !before.layout().settings().memory().equals(options.memory());
     }
 
     private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown shutdown)
             throws ClusterException, InterruptedException {
         report.starting(opened.layout());
-        if (from.isPresent() && memory.value().isEmpty()) {
+        if (from.isPresent() && options.memory().isEmpty()) {
             opened.layout().settings().memory().ifPresent(report::memorySelected);
         }
         opened.start();
@@ -206,12 +205,8 @@ public final class UpCommand implements Callable<Integer> {
 
     private ClusterSpec requestedSpec() {
         try {
-            return new ClusterSpec(
-                    toOptionalInt(members),
-                    toOptionalInt(basePort),
-                    hostWhitelist,
-                    memory.value(),
-                    from.map(SavedCluster::new));
+            return options.applyTo(new ClusterSpec(
+                    toOptionalInt(members), toOptionalInt(basePort), hostWhitelist, from.map(SavedCluster::new)));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -10,7 +10,9 @@ import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,17 +20,25 @@ import java.util.OptionalInt;
 /** Converts a {@link ClusterRecord} to and from JSON that can be repaired by hand. */
 final class ClusterRecordCodec {
 
-    private static final int FORMAT = 1;
+    private static final int PLAIN_FORMAT = 1;
+
+    /** Adds TLS, auth and member flags. An older release must reject such a cluster, not start it without them. */
+    private static final int FORMAT = 2;
 
     private ClusterRecordCodec() {}
 
     static String render(ClusterRecord cluster) {
+        Security security = cluster.settings().security();
+        List<String> flags = cluster.settings().memberFlags();
         JsonObject json = JsonObject.EMPTY
-                .with("format", FORMAT)
+                .with("format", security.equals(Security.NONE) && flags.isEmpty() ? PLAIN_FORMAT : FORMAT)
                 .with("basePort", cluster.basePort())
                 .with("token", cluster.settings().token())
                 .with("hostWhitelist", cluster.settings().hostWhitelist())
                 .with("memory", cluster.settings().memory())
+                .with("tls", security.tls() ? true : JsonObject.NULL)
+                .with("auth", security.auth() ? true : JsonObject.NULL)
+                .with("memberFlags", flags.isEmpty() ? JsonObject.NULL : flags)
                 .with(
                         "members",
                         cluster.members().stream().map(ClusterRecordCodec::json).toList());
@@ -71,7 +81,11 @@ final class ClusterRecordCodec {
                 new ClusterSettings(
                         json.get("token", String.class),
                         json.get("hostWhitelist", String.class),
-                        json.get("memory", String.class).map(MemberMemory::parse)));
+                        json.get("memory", String.class).map(MemberMemory::parse),
+                        new Security(
+                                json.get("tls", Boolean.class).orElse(false),
+                                json.get("auth", Boolean.class).orElse(false)),
+                        json.list("memberFlags", String.class)));
     }
 
     private static ClusterRecord.Entry member(JsonObject json) {

@@ -31,7 +31,8 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                                 member.ports(),
                                 member.origin(),
                                 folder.resolve(member.name() + ".etcd"),
-                                folder.resolve(member.name() + ".log")))
+                                folder.resolve(member.name() + ".log"),
+                                new LocalAccess(folder, cluster.settings().security())))
                         .toList(),
                 cluster.settings());
     }
@@ -46,6 +47,10 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
+    }
+
+    public LocalAccess access() {
+        return new LocalAccess(folder, settings.security());
     }
 
     public List<Endpoint> endpoints() {

@@ -13,20 +13,31 @@ import java.util.Optional;
  *     directory; empty for clusters of older versions, which use the node's default
  * @param hostWhitelist the comma-separated host names accepted in requests; empty for the node's default
  * @param memory empty for the default of {@code NodeRuntime}
+ * @param memberFlags the user's additional flags for every member
  */
-public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist, Optional<MemberMemory> memory) {
+public record ClusterSettings(
+        Optional<String> token,
+        Optional<String> hostWhitelist,
+        Optional<MemberMemory> memory,
+        Security security,
+        List<String> memberFlags) {
 
     /** The node's defaults. */
     public static final ClusterSettings NONE =
-            new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty());
+            new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of());
 
     private static final int TOKEN_BYTES = 8;
+
+    public ClusterSettings {
+        memberFlags = List.copyOf(memberFlags);
+    }
 
     /** Returns a copy with a random token, for a new cluster. */
     public ClusterSettings withNewToken() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
-        return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory);
+        return new ClusterSettings(
+                Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory, security, memberFlags);
     }
 
     /** Returns a copy overridden by the values that are present in the spec. */
@@ -34,11 +45,13 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
         return new ClusterSettings(
                 token,
                 spec.hostWhitelist().or(() -> hostWhitelist),
-                spec.memory().or(() -> memory));
+                spec.memory().or(() -> memory),
+                security.plus(spec.security()),
+                spec.memberFlags().orElse(memberFlags));
     }
 
     public ClusterSettings withMemory(Optional<MemberMemory> size) {
-        return new ClusterSettings(token, hostWhitelist, size);
+        return new ClusterSettings(token, hostWhitelist, size, security, memberFlags);
     }
 
     /** Returns the command-line flags that apply these settings to a member. */
@@ -46,6 +59,7 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
         List<String> flags = new ArrayList<>();
         token.ifPresent(text -> flags.addAll(List.of("--initial-cluster-token", text)));
         hostWhitelist.ifPresent(hosts -> flags.addAll(List.of("--host-whitelist", hosts)));
+        flags.addAll(memberFlags);
         return flags;
     }
 }

@@ -19,13 +19,17 @@ import java.util.stream.IntStream;
  * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
  * @param memory the heap size of each member; also applies to an existing cluster
  * @param from the snapshot to restore into a new cluster, which otherwise starts empty
+ * @param security the protection of a new cluster; an existing cluster must already have it
+ * @param memberFlags additional flags for every member; they replace those of an existing cluster
  */
 public record ClusterSpec(
         OptionalInt members,
         OptionalInt basePort,
         Optional<String> hostWhitelist,
         Optional<MemberMemory> memory,
-        Optional<SavedCluster> from) {
+        Optional<SavedCluster> from,
+        Security security,
+        Optional<List<String>> memberFlags) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int DEFAULT_SIZE = 3;
@@ -59,7 +63,12 @@ public record ClusterSpec(
     }
 
     public ClusterSpec(OptionalInt members, OptionalInt basePort) {
-        this(members, basePort, Optional.empty(), Optional.empty(), Optional.empty());
+        this(members, basePort, Optional.empty(), Optional.empty());
+    }
+
+    public ClusterSpec(
+            OptionalInt members, OptionalInt basePort, Optional<String> hostWhitelist, Optional<SavedCluster> from) {
+        this(members, basePort, hostWhitelist, Optional.empty(), from, Security.NONE, Optional.empty());
     }
 
     public static ClusterSpec of(int members, int basePort) {
@@ -68,7 +77,19 @@ public record ClusterSpec(
 
     /** Returns a copy that requests the given heap size, or no change if it is empty. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
-        return new ClusterSpec(members, basePort, hostWhitelist, size, from);
+        return new ClusterSpec(members, basePort, hostWhitelist, size, from, security, memberFlags);
+    }
+
+    public ClusterSpec withBasePort(int port) {
+        return new ClusterSpec(members, OptionalInt.of(port), hostWhitelist, memory, from, security, memberFlags);
+    }
+
+    public ClusterSpec withSecurity(Security other) {
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, other, memberFlags);
+    }
+
+    public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, flags);
     }
 
     /**

@@ -10,7 +10,8 @@ import java.nio.file.Path;
  * @param name such as {@code etcd1}
  * @param ports the member's ports on 127.0.0.1
  */
-public record MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
+public record MemberLayout(
+        String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile, LocalAccess access) {
 
     /** Whether a member bootstrapped the cluster or joined later, which determines the flags of its first start. */
     public enum Origin {
@@ -18,12 +19,21 @@ public record MemberLayout(String name, MemberPorts ports, Origin origin, Path d
         JOINED
     }
 
+    /** Creates a member without TLS or auth. */
+    public MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
+        this(name, ports, origin, dataDirectory, logFile, new LocalAccess(logFile.resolveSibling(""), Security.NONE));
+    }
+
     public Endpoint endpoint() {
-        return ports.endpoint();
+        return new Endpoint(url(ports.clientPort()));
     }
 
     /** Returns the peer URL, which is part of the member's identity and never changes. */
     public URI peerUrl() {
-        return URI.create("http://127.0.0.1:" + ports.peerPort());
+        return url(ports.peerPort());
+    }
+
+    private URI url(int port) {
+        return URI.create(access.security().scheme() + "://127.0.0.1:" + port);
     }
 }

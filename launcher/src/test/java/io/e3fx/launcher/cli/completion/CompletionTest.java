@@ -98,6 +98,8 @@ class CompletionTest {
         assertThat(candidates(shell, "up", "--d")).containsExactly("--detach");
         assertThat(candidates(shell, "up", "--"))
                 .containsExactlyInAnyOrder(
+                        "--auth",
+                        "--tls",
                         "--base-port",
                         "--cluster",
                         "--detach",

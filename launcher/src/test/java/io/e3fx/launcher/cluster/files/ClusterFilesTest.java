@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +136,7 @@ class ClusterFilesTest {
 
     @Test
     void rejectsFileFromNewerVersion() throws Exception {
-        String newer = "{\"format\":2,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
+        String newer = "{\"format\":3,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 
@@ -167,7 +168,11 @@ class ClusterFilesTest {
                 new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.FOUNDER, Optional.empty());
         ClusterRecord cluster = new ClusterRecord(List.of(displaced))
                 .with(new ClusterSettings(
-                        Optional.of("t"), Optional.of("kv.test"), Optional.of(new MemberMemory(1536))));
+                        Optional.of("t"),
+                        Optional.of("kv.test"),
+                        Optional.of(new MemberMemory(1536)),
+                        Security.NONE,
+                        List.of()));
 
         files.save(cluster);
 

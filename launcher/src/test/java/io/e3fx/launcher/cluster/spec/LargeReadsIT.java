@@ -68,8 +68,7 @@ class LargeReadsIT {
 
     @BeforeEach
     void start() throws Exception {
-        ClusterSettings smallHeap =
-                new ClusterSettings(Optional.empty(), Optional.empty(), Optional.of(new MemberMemory(192)));
+        ClusterSettings smallHeap = ClusterSettings.NONE.withMemory(Optional.of(new MemberMemory(192)));
         List<Integer> ports = ClusterFixture.freePorts(2);
         ClusterLayout cluster = ClusterLayout.of(
                 folder,

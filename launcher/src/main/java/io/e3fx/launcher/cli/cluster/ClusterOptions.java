@@ -1,13 +1,15 @@
-package io.e3fx.launcher.cli.command;
+package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The {@code --memory} option. */
-public final class MemoryOption {
+/** The options of {@code up} and {@code run} that describe the cluster. */
+final class ClusterOptions {
 
     @Option(
             names = "--memory",
@@ -19,8 +21,22 @@ public final class MemoryOption {
             })
     private Optional<MemberMemory> memory = Optional.empty();
 
-    public Optional<MemberMemory> value() {
+    @Option(
+            names = "--tls",
+            description =
+                    "Require TLS and client certificates in a new cluster. A CA and all certificates are generated.")
+    private boolean tls;
+
+    @Option(names = "--auth", description = "Enable auth in a new cluster, with a generated password for root.")
+    private boolean auth;
+
+    Optional<MemberMemory> memory() {
         return memory;
+    }
+
+    /** Returns the spec with these options. */
+    ClusterSpec applyTo(ClusterSpec spec) {
+        return spec.withMemory(memory).withSecurity(new Security(tls, auth));
     }
 
     static final class Converter implements ITypeConverter<MemberMemory> {

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** The etcd release whose gRPC responses a test cluster emulates. */
 public enum EtcdRelease {
-    /** The responses of our members, unchanged. */
+    /** The responses of our members, without the quota that etcd 3.6 added to Status. */
     V3_5,
     /**
      * The responses of etcd 3.7, as recorded in {@code etcd-3.7.1.txt}. {@code EtcdReleaseTest} replays that recording.
@@ -35,7 +35,9 @@ public enum EtcdRelease {
 
     Message response(SentRequest request, Message response) {
         if (this == V3_5) {
-            return response;
+            return response instanceof StatusResponse status
+                    ? status.toBuilder().clearDbSizeQuota().build()
+                    : response;
         }
         try {
             return switch (request.message().orElseThrow()) {

@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** Compares a response of the v3 JSON gateway with its recording. Confined to one thread. */
 final class GatewayComparison {
+    /** The fields that members add to the recorded responses of etcd 3.5. */
+    private static final Set<String> SINCE_3_6 = Set.of("body.dbSizeQuota", "body.hash_revision");
+
     private final Placeholders names;
     private final boolean isPartial;
     private final List<String> differences = new ArrayList<>();
@@ -145,7 +149,7 @@ final class GatewayComparison {
             boolean isRedundant = (name.equals("error") && Optional.of(value).equals(message))
                     || name.equals("grpc_code")
                     || name.equals("http_code");
-            if (!isPartial && !expected.containsKey(name) && !isRedundant) {
+            if (!isPartial && !expected.containsKey(name) && !isRedundant && !SINCE_3_6.contains(where + "." + name)) {
                 add(where + ": unexpected " + name + ": " + value.compact());
             }
         });

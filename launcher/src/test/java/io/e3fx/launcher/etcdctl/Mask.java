@@ -26,6 +26,8 @@ final class Mask {
 
     static ProgramOutcome of(ProgramOutcome outcome) {
         String out = JSON_NUMBER.matcher(outcome.out()).replaceAll("$1N");
+        // Our members send this field of etcd 3.6, which the older reference does not know.
+        out = out.replaceAll(",\"dbSizeQuota\":[0-9]+", "");
         out = FIELD.matcher(out).replaceAll("$1N");
         out = STATUS.matcher(out).replaceAll("SIZE$1 TERM INDEX INDEX");
         out = VERSION.matcher(out).replaceAll("VERSION");

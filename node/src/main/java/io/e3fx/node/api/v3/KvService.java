@@ -6,16 +6,20 @@ import io.e3fx.messages.CompactionResponse;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeStreamResponse;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.ResponseStream;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.RequestCheck;
 import io.e3fx.node.v3.RequiredPermission;
+import io.e3fx.node.v3.RevisionFilter;
+import io.e3fx.node.v3.Sort;
 import io.e3fx.node.v3.V3Outcome;
 import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3Request;
@@ -42,7 +46,13 @@ final class KvService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                unary("Range", "range", RangeRequest.getDefaultInstance(), this::range),
+                unary(
+                        "Range",
+                        "range",
+                        RangeRequest.getDefaultInstance(),
+                        (call, request, responder) -> range(call, request, responder, KvMessages::range)),
+                Rpc.serverStreaming(
+                        SERVICE + "RangeStream", List.of(), RangeRequest.getDefaultInstance(), this::rangeStream),
                 unary(
                         "Put",
                         "put",
@@ -82,7 +92,26 @@ final class KvService {
         return rejection.isEmpty();
     }
 
-    private void range(Call call, RangeRequest message, Responder<Message> responder) {
+    /** Rejects what etcd 3.7 cannot stream, so that a program that works here also works there. */
+    private ResponseStream<RangeStreamResponse> rangeStream(Call call, RangeRequest message) {
+        var sender = new PartSender<RangeStreamResponse>(call, "range");
+        V3Request.Range request = KvMessages.range(message);
+        if (request.sort().order() != Sort.Order.NONE
+                && !request.sort().equals(new Sort(Sort.Target.KEY, Sort.Order.ASCEND))) {
+            sender.reject(new CallStatus(StatusCode.UNIMPLEMENTED, "RangeStream does not support custom sort orders"));
+        } else if (!request.filter().equals(RevisionFilter.NONE)) {
+            sender.reject(new CallStatus(StatusCode.UNIMPLEMENTED, "RangeStream does not support revision filters"));
+        } else {
+            range(call, message, sender, RangeParts::new);
+        }
+        return sender;
+    }
+
+    private <M> void range(
+            Call call,
+            RangeRequest message,
+            Responder<M> responder,
+            ServiceContext.ResponseMapper<V3Response.Range, M> response) {
         V3Request.Range request = KvMessages.range(message);
         if (!isWellFormed(request, responder)) {
             return;
@@ -90,7 +119,7 @@ final class KvService {
         Consumer<Applied> reader = applied -> {
             switch (applied.state().v3().range(request)) {
                 case V3Outcome.Succeeded<V3Response.Range>(var found) ->
-                    responder.send(KvMessages.range(found, context.header(applied, found.revision())));
+                    responder.send(response.of(found, context.header(applied, found.revision())));
                 case V3Outcome.Rejected<V3Response.Range>(var rejection) -> responder.reject(Statuses.of(rejection));
             }
         };

@@ -104,6 +104,7 @@ final class MaintenanceService {
                             .setVersion(ServedMember.ETCD_VERSION)
                             .setDbSize(storeBytes)
                             .setDbSizeInUse(storeBytes)
+                            .setDbSizeQuota(applied.state().v3QuotaBytes())
                             .setRaftIndex(
                                     member.administration().details().log().committed())
                             .setRaftTerm(leadership.raftTerm())
@@ -130,9 +131,11 @@ final class MaintenanceService {
     }
 
     private ResponseStream<SnapshotResponse> snapshot(Call call) {
-        var sender = new SnapshotSender(call);
+        var sender = new PartSender<SnapshotResponse>(call, "snapshot");
         asClusterRoot(
-                call, sender, () -> sender.send(context.member().consensus().applied()));
+                call,
+                sender,
+                () -> sender.send(new SnapshotParts(context.member().consensus().applied())));
         return sender;
     }
 
@@ -157,7 +160,9 @@ final class MaintenanceService {
 
     private void hashKv(Call call, HashKVRequest request, Responder<HashKVResponse> responder) {
         readAsRoot(call, responder, applied -> {
-            long now = applied.state().v3().revision();
+            long revision = request.getRevision() > 0
+                    ? request.getRevision()
+                    : applied.state().v3().revision();
             Optional<V3Rejection> rejection = applied.state().v3().rejection(request.getRevision());
             if (rejection.isPresent()) {
                 responder.reject(Statuses.of(rejection.get()));
@@ -165,11 +170,12 @@ final class MaintenanceService {
             }
             respondWithHash(
                     applied,
-                    request.getRevision() > 0 ? request.getRevision() : now,
+                    revision,
                     responder,
                     hash -> HashKVResponse.newBuilder()
                             .setHeader(header(applied))
                             .setHash(hash)
+                            .setHashRevision(revision)
                             .setCompactRevision(applied.state().v3().keyspace().compactedRevision())
                             .build());
         });

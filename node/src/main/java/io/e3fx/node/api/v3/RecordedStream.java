@@ -61,7 +61,7 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
         recorded.count(isStream ? 1 : 0, request.getSerializedSize(), 0);
         String method =
                 request instanceof RangeRequest range && !range.getRangeEnd().isEmpty()
-                        ? (range.getCountOnly() ? "Range (count)" : "Range (list)")
+                        ? name + (range.getCountOnly() ? " (count)" : " (list)")
                         : name;
         recorded.describe(method, () -> keys(request));
         if (request instanceof AuthenticateRequest login) {

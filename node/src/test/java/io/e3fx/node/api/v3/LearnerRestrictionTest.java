@@ -76,6 +76,7 @@ class LearnerRestrictionTest {
                 new Next.End<>(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: rpc not supported for learner"));
         assertThat(List.of(
                         first("KV/Range", RANGE),
+                        first("KV/RangeStream", RANGE),
                         first("KV/Put", PUT),
                         first("Cluster/MemberList", MemberListRequest.getDefaultInstance()),
                         first("Watch/Watch", WatchRequest.getDefaultInstance())))

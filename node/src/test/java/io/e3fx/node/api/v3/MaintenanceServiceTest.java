@@ -50,6 +50,9 @@ class MaintenanceServiceTest {
         assertThat(empty.getRaftTerm()).isEqualTo(1);
         assertThat(empty.getErrorsList()).isEmpty();
         assertThat(empty.getDbSize()).isPositive();
+        assertThat(empty.getDbSizeQuota())
+                .isPositive()
+                .isEqualTo(methods.consensus.applied().state().v3QuotaBytes());
         assertThat(status().getDbSize()).isGreaterThan(empty.getDbSize());
         assertThat(status().getHeader().getRevision()).isEqualTo(4);
     }
@@ -124,6 +127,8 @@ class MaintenanceServiceTest {
         int atThree = hash(3).getHash();
         put(1);
         assertThat(hash(3).getHash()).isEqualTo(atThree).isNotEqualTo(hash(0).getHash());
+        assertThat(hash(3).getHashRevision()).isEqualTo(3);
+        assertThat(hash(0).getHashRevision()).isEqualTo(5);
 
         compact(CompactionRequest.newBuilder().setRevision(4));
         HashKVResponse unswept = hash(5);

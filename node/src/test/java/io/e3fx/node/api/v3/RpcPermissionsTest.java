@@ -42,6 +42,8 @@ class RpcPermissionsTest {
     private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"
             KV/Range                   | ROOT      | ANYONE | key: "a" range_end: "c"
+            KV/RangeStream             | READ      | ANYONE | key: "a"
+            KV/RangeStream             | ROOT      | ANYONE | key: "a" range_end: "c"
             KV/Put                     | WRITE     | ANYONE | key: "a"
             KV/Put                     | READWRITE | ANYONE | key: "a" prev_kv: true
             KV/Put                     | WRITE     | ANYONE | key: "a" lease: 7

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /** Calls the v3 methods of an in-memory member directly, without a server. */
 final class ServedMethods {
@@ -84,26 +85,38 @@ final class ServedMethods {
     }
 
     private ResponseStream.Next<?> first(String path, Message request) {
+        return open(path, request).get();
+    }
+
+    /** Starts a call. The supplier waits for its next response or its end. */
+    Supplier<ResponseStream.Next<?>> open(String path, Message request) {
         Rpc<?, ?> method = methods.stream()
                 .filter(one -> one.path().equals(path))
                 .findFirst()
                 .orElseThrow();
-        return first(method, request, Optional.empty());
+        return open(method, request, Optional.empty());
     }
 
     /** The first response to a request from a client whose certificate names {@code user}. */
+    static ResponseStream.Next<?> first(Rpc<?, ?> method, Message request, Optional<String> user) {
+        return open(method, request, user).get();
+    }
+
     @SuppressWarnings("unchecked") // The test selects a method that accepts this request type.
-    static <Q extends Message> ResponseStream.Next<?> first(Rpc<Q, ?> method, Message request, Optional<String> user) {
+    private static <Q extends Message> Supplier<ResponseStream.Next<?>> open(
+            Rpc<Q, ?> method, Message request, Optional<String> user) {
         FakeCall call = new FakeCall(user);
         BidiStream<Q, ?> conversation = method.opener().open(call);
         conversation.receive((Q) request);
         conversation.receivedAll();
-        ResponseStream.Next<?> next = conversation.next();
-        while (next instanceof ResponseStream.Next.Nothing) {
-            call.wakeUps.acquireUninterruptibly();
-            next = conversation.next();
-        }
-        return next;
+        return () -> {
+            ResponseStream.Next<?> next = conversation.next();
+            while (next instanceof ResponseStream.Next.Nothing) {
+                call.wakeUps.acquireUninterruptibly();
+                next = conversation.next();
+            }
+            return next;
+        };
     }
 
     private static final class FakeCall implements Call {

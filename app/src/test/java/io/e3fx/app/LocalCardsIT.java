@@ -103,6 +103,8 @@ class LocalCardsIT {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(name);
         driver.click("#new-cluster-" + members);
+        driver.click("#cluster-flags");
+        driver.type("--debug=false");
         enterMemory("512m");
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await("the connection is live", START, () -> driver.shows("Live"));
@@ -182,13 +184,13 @@ class LocalCardsIT {
         Path folder = new ClusterHome(home).folder(name);
         driver.click(".clusters .tab");
         driver.click("#stop-cluster-" + name);
-        driver.click("#memory-cluster-" + name);
+        driver.click("#settings-cluster-" + name);
         enterMemory("lots");
         driver.await("the error", () -> driver.showsPartly("Enter a size"));
         assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"512m\"");
         enterMemory("3 GB");
         driver.await("the dialog is closed", () -> driver.count("#cluster-memory") == 0);
-        assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"");
+        assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"", "--debug=false");
         driver.click("#start-cluster-" + name);
         driver.awaitRestart();
         driver.await("the connection is live", START, () -> driver.shows("Live"));

@@ -7,6 +7,7 @@ import io.e3fx.node.config.NodeConfig;
 import io.e3fx.node.config.NodeConfig.LogOutput;
 import io.e3fx.node.config.Usage;
 import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.tls.CipherSuites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class Main {
     private static final int STOPPED = 0;
     private static final int FAILED = 1;
 
+    /** The launcher sets this system property to validate flags without starting a member. */
+    private static final String CHECK_ONLY = "e3fx.checkFlags";
+
     private Main() {}
 
     public static void main(String[] args) {
@@ -33,6 +37,7 @@ public final class Main {
                 case Invocation.Help _ -> System.out.print(Usage.help());
                 case Invocation.Version _ ->
                     System.out.print(Usage.version(ServedMember.ETCD_VERSION, productVersion()));
+                case Invocation.Run checked when Boolean.getBoolean(CHECK_ONLY) -> check(checked, args);
                 case Invocation.Run(NodeConfig config, List<String> warnings) ->
                     run(config, warnings, commandLine(args));
             }
@@ -40,6 +45,18 @@ public final class Main {
             System.err.println(e.line());
             System.exit(e.exitStatus());
         }
+    }
+
+    private static void check(Invocation.Run run, String[] args) throws ConfigException {
+        Invocation.requireSelfContained(List.of(args));
+        run.config().access().clientTls().ifPresent(tls -> {
+            try {
+                var _ = CipherSuites.of(tls);
+            } catch (IOException e) {
+                fail(e);
+            }
+        });
+        run.warnings().forEach(System.out::println);
     }
 
     private static List<String> commandLine(String[] args) {

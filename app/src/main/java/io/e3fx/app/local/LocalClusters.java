@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.io.IOException;
@@ -46,10 +47,8 @@ public final class LocalClusters implements AutoCloseable {
      * A cluster found on disk. Immutable.
      *
      * @param endpoints the client endpoints of all members, running or not; empty if the cluster file is corrupt
-     * @param memory the memory per member; empty for the default
      */
-    public record Known(
-            String name, Path folder, State state, List<Endpoint> endpoints, Optional<MemberMemory> memory) {
+    public record Known(String name, Path folder, State state, List<Endpoint> endpoints, ClusterSettings settings) {
         public Known {
             endpoints = List.copyOf(endpoints);
         }
@@ -163,12 +162,13 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Saves the per-member memory setting of a stopped cluster.
+     * Saves the members' memory and flags of a stopped cluster.
      *
      * @param done receives the error, if there is one
      */
-    public void setMemory(Known cluster, Optional<MemberMemory> memory, Consumer<Optional<String>> done) {
-        change(known -> known.setMemory(memory), cluster, done);
+    public void configure(
+            Known cluster, Optional<MemberMemory> memory, List<String> flags, Consumer<Optional<String>> done) {
+        change(known -> known.configure(memory, flags), cluster, done);
     }
 
     @FunctionalInterface
@@ -249,9 +249,9 @@ public final class LocalClusters implements AutoCloseable {
                     cluster.folder(),
                     seen.isRunning() ? State.RUNNING : State.STOPPED,
                     seen.layout().endpoints(),
-                    seen.layout().settings().memory());
+                    seen.layout().settings());
         } catch (ClusterException _) {
-            return new Known(cluster.name(), cluster.folder(), State.CORRUPT, List.of(), Optional.empty());
+            return new Known(cluster.name(), cluster.folder(), State.CORRUPT, List.of(), ClusterSettings.NONE);
         }
     }
 }

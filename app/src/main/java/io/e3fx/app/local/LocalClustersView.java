@@ -27,7 +27,7 @@ public final class LocalClustersView extends VBox {
         /** Stops all members, regardless of who started them. */
         void stop(LocalClusters.Known cluster);
 
-        void changeMemory(LocalClusters.Known cluster);
+        void configure(LocalClusters.Known cluster);
 
         /** Deletes the cluster with its data, after asking. */
         void delete(LocalClusters.Known cluster);
@@ -84,7 +84,7 @@ public final class LocalClustersView extends VBox {
             case STOPPED ->
                 List.of(
                         button(cluster, "start", actions::open),
-                        button(cluster, "memory", actions::changeMemory),
+                        button(cluster, "settings", actions::configure),
                         delete);
             case RUNNING -> List.of(button(cluster, "show", actions::open), button(cluster, "stop", actions::stop));
             case CORRUPT -> List.of(delete);

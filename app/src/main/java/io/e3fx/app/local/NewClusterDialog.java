@@ -10,6 +10,8 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ExtraFlags;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
@@ -37,6 +39,8 @@ public final class NewClusterDialog extends RequestDialog {
     private final TextField name = new TextField();
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
+    private final FlagsField flags;
+    private List<String> validFlags = List.of();
     private final PathField from;
     private final Banner laterWrites = new Banner();
     private final Latest checking;
@@ -66,6 +70,7 @@ public final class NewClusterDialog extends RequestDialog {
         this.start = start;
         checking = new Latest(background);
         memory = new MemoryField(Optional.empty(), texts);
+        flags = new FlagsField(List.of(), texts);
         Controls ids = new Controls(texts, "new-cluster");
         name.setId("new-cluster-name");
         // A cluster created from a snapshot should not take the default cluster's name. It defaults to one member, to
@@ -86,6 +91,7 @@ public final class NewClusterDialog extends RequestDialog {
                 field(texts.get("newCluster.members"), sizes),
                 note,
                 memory,
+                flags,
                 field(texts.get("newCluster.from"), from),
                 laterWrites);
         laterWrites.setId("new-cluster-later-writes");
@@ -153,7 +159,26 @@ public final class NewClusterDialog extends RequestDialog {
             check(spec.from().get().file(), this::send);
             return;
         }
+        List<String> typed = flags.value();
+        if (!typed.equals(validFlags)) {
+            checking.run(
+                    () -> problem(typed),
+                    problem -> problem.ifPresentOrElse(this::showError, () -> {
+                        validFlags = typed;
+                        send();
+                    }));
+            return;
+        }
         close();
-        start.accept(cluster, spec);
+        start.accept(cluster, typed.isEmpty() ? spec : spec.withMemberFlags(Optional.of(typed)));
+    }
+
+    private Optional<String> problem(List<String> typed) throws InterruptedException {
+        try {
+            var _ = ExtraFlags.check(typed);
+            return Optional.empty();
+        } catch (ClusterException e) {
+            return Optional.of(new ClusterTexts(texts).message(e));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.local.FlagsField;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
@@ -104,14 +105,16 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     @Override
-    public void changeMemory(LocalClusters.Known known) {
-        MemoryField memory = new MemoryField(known.memory(), texts);
-        new Form(host.window(), Icon.CLUSTER, texts, "clusterMemory", known.name())
+    public void configure(LocalClusters.Known known) {
+        MemoryField memory = new MemoryField(known.settings().memory(), texts);
+        FlagsField flags = new FlagsField(known.settings().memberFlags(), texts);
+        new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", known.name())
                 .add(memory)
+                .add(flags)
                 .focusing(memory.input())
                 .submit(done -> {
                     try {
-                        clusters.setMemory(known, memory.value(), done);
+                        clusters.configure(known, memory.value(), flags.value(), done);
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }

@@ -6,6 +6,7 @@ import io.e3fx.app.local.LocalClusters.Known;
 import io.e3fx.app.local.LocalClusters.State;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,12 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
     }
 
     private static Known known(String name, State state, String memory) {
-        return new Known(name, Path.of(name), state, List.of(), Optional.of(MemberMemory.parse(memory)));
+        return new Known(
+                name,
+                Path.of(name),
+                state,
+                List.of(),
+                ClusterSettings.NONE.withMemory(Optional.of(MemberMemory.parse(memory))));
     }
 
     @Override
@@ -60,7 +66,7 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
     public void stop(Known cluster) {}
 
     @Override
-    public void changeMemory(Known cluster) {}
+    public void configure(Known cluster) {}
 
     @Override
     public void delete(Known cluster) {}

@@ -223,16 +223,20 @@ public final class KnownCluster {
     }
 
     /**
-     * Stores the members' heap size for the next start of a stopped cluster.
+     * Stores the members' heap size and flags for the next start of a stopped cluster.
      *
      * @param memory empty for the default
-     * @throws ClusterException if the cluster does not exist, is running, or its file cannot be written
+     * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
      */
-    public void setMemory(Optional<MemberMemory> memory) throws ClusterException, InterruptedException {
+    public void configure(Optional<MemberMemory> memory, List<String> flags)
+            throws ClusterException, InterruptedException {
+        var _ = ExtraFlags.check(flags);
         try (FileChannel _ = ClusterOpening.lock(files)) {
             ClusterOpening.requireStopped(files, name());
             ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
-            files.save(record.with(record.settings().withMemory(memory)));
+            files.save(record.with(record.settings()
+                    .withMemory(memory)
+                    .changedBy(ClusterSpec.ANY.withMemberFlags(Optional.of(flags)))));
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);
         }

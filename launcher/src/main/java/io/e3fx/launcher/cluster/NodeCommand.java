@@ -71,18 +71,20 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
                 "--initial-cluster",
                 cluster.initialCluster(member),
                 "--initial-cluster-state",
-                state(member),
-                "--heartbeat-interval",
-                HEARTBEAT_MILLIS,
-                "--election-timeout",
-                ELECTION_MILLIS,
-                "--auto-compaction-mode",
-                "revision",
-                "--auto-compaction-retention",
-                RETAINED_REVISIONS,
-                "--auto-compaction-near-quota",
-                "--max-snapshots",
-                RETAINED_SNAPSHOTS));
+                state(member)));
+        // These defaults depend on each other, so a user's flag replaces its whole group and means what it does in
+        // etcd.
+        List<String> given =
+                cluster.settings().memberFlags().stream().map(ExtraFlags::name).toList();
+        if (!given.contains("heartbeat-interval") && !given.contains("election-timeout")) {
+            flags.addAll(List.of("--heartbeat-interval", HEARTBEAT_MILLIS, "--election-timeout", ELECTION_MILLIS));
+        }
+        if (!given.contains("auto-compaction-mode") && !given.contains("auto-compaction-retention")) {
+            flags.addAll(
+                    List.of("--auto-compaction-mode", "revision", "--auto-compaction-retention", RETAINED_REVISIONS));
+            flags.add("--auto-compaction-near-quota");
+        }
+        flags.addAll(List.of("--max-snapshots", RETAINED_SNAPSHOTS));
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
         if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
@@ -123,7 +125,11 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
      * inherit the environment variables that configure etcd or the JVM.
      */
     ProcessBuilder process() {
-        ProcessBuilder builder = new ProcessBuilder(owned());
+        return process(owned());
+    }
+
+    static ProcessBuilder process(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || EXCLUDED_VARIABLES.contains(name));
         return builder;
     }

@@ -57,6 +57,13 @@ public sealed interface Invocation {
         return new Run(ConfigAssembly.assemble(loaded.settings()), warnings);
     }
 
+    /** Rejects a flag that would take the next argument as its value. */
+    static void requireSelfContained(List<String> words) throws ConfigException {
+        for (String word : words) {
+            var _ = CommandLine.read(List.of(word));
+        }
+    }
+
     private static LoadedSettings read(FlagValues commandLine, Environment environment) throws ConfigException {
         Path onCommandLine = commandLine.value(Flags.CONFIG_FILE);
         Optional<Path> file =

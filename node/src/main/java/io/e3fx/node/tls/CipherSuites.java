@@ -8,7 +8,7 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /** The cipher suites that are offered. */
-final class CipherSuites {
+public final class CipherSuites {
     private CipherSuites() {}
 
     /**
@@ -17,7 +17,7 @@ final class CipherSuites {
      *
      * @throws IOException with a one-line message for the user if a suite is not supported
      */
-    static List<String> of(TlsSettings files) throws IOException {
+    public static List<String> of(TlsSettings files) throws IOException {
         SSLContext java = java();
         List<String> offered = List.of(java.getDefaultSSLParameters().getCipherSuites());
         if (files.cipherSuites().isEmpty()) {

@@ -1,10 +1,21 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cluster.ExtraFlags;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Security;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Stack;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -30,6 +41,32 @@ final class ClusterOptions {
     @Option(names = "--auth", description = "Enable auth in a new cluster, with a generated password for root.")
     private boolean auth;
 
+    @Option(
+            names = "--member-flag",
+            paramLabel = "FLAG",
+            parameterConsumer = AnyValue.class,
+            description = {
+                "Pass an etcd flag to every member, such as --member-flag=--max-txn-ops=16. Repeatable.",
+                "It is stored with the cluster, and replaces a stored flag of the same name."
+            })
+    private List<String> memberFlags = new ArrayList<>();
+
+    boolean hasMemberFlags() {
+        return !memberFlags.isEmpty();
+    }
+
+    /** Returns the spec with the changed and validated member flags, and prints the warnings about them. */
+    ClusterSpec withMemberFlags(ClusterSpec spec, CommandContext context, List<String> stored, List<String> removed)
+            throws CommandFailure, InterruptedException {
+        try {
+            List<String> flags = ExtraFlags.change(stored, memberFlags, removed);
+            ExtraFlags.check(flags).forEach(warning -> context.console().err().println("e3fx: warning: " + warning));
+            return spec.withMemberFlags(Optional.of(flags));
+        } catch (ClusterException e) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
     Optional<MemberMemory> memory() {
         return memory;
     }
@@ -37,6 +74,15 @@ final class ClusterOptions {
     /** Returns the spec with these options. */
     ClusterSpec applyTo(ClusterSpec spec) {
         return spec.withMemory(memory).withSecurity(new Security(tls, auth));
+    }
+
+    /** Accepts a value that looks like one of the command's own options, such as {@code --host-whitelist}. */
+    static final class AnyValue implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack.
+        public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
+            option.<List<String>>getValue().add(arguments.isEmpty() ? "" : arguments.pop());
+        }
     }
 
     static final class Converter implements ITypeConverter<MemberMemory> {

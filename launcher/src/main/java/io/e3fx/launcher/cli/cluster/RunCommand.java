@@ -107,6 +107,7 @@ public final class RunCommand implements Callable<Integer> {
         ClusterSpec wanted = clusterSpec();
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
+            wanted = options.withMemberFlags(wanted, context, List.of(), List.of());
             wanted.checkSnapshot();
             if (from.isPresent()) {
                 context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));

@@ -10,12 +10,15 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -97,6 +100,12 @@ public final class UpCommand implements Callable<Integer> {
     private final ClusterOptions options = new ClusterOptions();
 
     @Option(
+            names = "--unset-member-flag",
+            paramLabel = "NAME",
+            description = "Remove a stored member flag, such as max-txn-ops. Repeatable.")
+    private List<String> unsetFlags = new ArrayList<>();
+
+    @Option(
             names = {"-d", "--detach"},
             description = "Exit when the members are ready, and leave them running until 'down'.")
     private boolean detach;
@@ -130,6 +139,11 @@ public final class UpCommand implements Callable<Integer> {
         UpReport report = new UpReport(context);
         UpShutdown shutdown = new UpShutdown(report);
         try {
+            if (options.hasMemberFlags() || !unsetFlags.isEmpty()) {
+                List<String> stored =
+                        known.exists() ? known.readStatus().layout().settings().memberFlags() : List.of();
+                requestedSpec = options.withMemberFlags(requestedSpec, context, stored, unsetFlags);
+            }
             if (from.isPresent()) {
                 requestedSpec.checkSnapshot();
                 requireOutsideCluster(from.get(), known);
@@ -139,12 +153,11 @@ public final class UpCommand implements Callable<Integer> {
                 yes.confirmWipe(context, known);
                 known.wipe(KnownCluster.Extent.DATA);
             }
-            boolean isMemoryPending = isChangedWhileRunning(known);
+            Optional<ClusterSettings> running = runningSettings(known, requestedSpec);
             LocalCluster opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
             shutdown.closeOnExit(opened);
-            if (isMemoryPending) {
-                report.memoryPending(known.name());
-            }
+            running.ifPresent(before ->
+                    report.settingsPending(known.name(), before, opened.layout().settings()));
             return serve(known, opened, report, shutdown);
         } catch (ClusterException e) {
             if (!shutdown.isInProgress()) {
@@ -163,14 +176,15 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private boolean isChangedWhileRunning(KnownCluster known) throws ClusterException {
-        if (options.memory().isEmpty() || !known.exists()) {
-            return false;
+    /** The settings of a running, detached cluster, if the spec may change them. */
+    private static Optional<ClusterSettings> runningSettings(KnownCluster known, ClusterSpec wanted)
+            throws ClusterException {
+        if ((wanted.memory().isEmpty() && wanted.memberFlags().isEmpty()) || !known.exists()) {
+            return Optional.empty();
         }
-        ClusterStatus before = known.readStatus();
-        return before.ownership() == ClusterStatus.Ownership.DETACHED
-                && before.isRunning()
-                && !before.layout().settings().memory().equals(options.memory());
+        return Optional.of(known.readStatus())
+                .filter(before -> before.ownership() == ClusterStatus.Ownership.DETACHED && before.isRunning())
+                .map(before -> before.layout().settings());
     }
 
     private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown shutdown)

@@ -16,6 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
@@ -78,6 +79,11 @@ public final class UpReport implements ClusterListener {
         int members = layout.members().size();
         console.out()
                 .println("Starting " + members + (members == 1 ? " member in " : " members in ") + layout.folder());
+        if (!layout.settings().memberFlags().isEmpty()) {
+            console.out()
+                    .println("Stored member flags: "
+                            + String.join(" ", layout.settings().memberFlags()));
+        }
         checklist.begin(layout);
         isHeaderPrinted = true;
         redraw();
@@ -213,12 +219,15 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Warns that running members keep their current heap size until they are restarted. */
-    void memoryPending(String cluster) {
-        console.out()
-                .println("The memory setting is saved, but running members keep their current heap: restart"
-                        + " them with '" + ClusterName.commandLine("down", cluster) + "' and '"
-                        + ClusterName.commandLine("up", cluster)
-                        + "'.");
+    void settingsPending(String cluster, ClusterSettings before, ClusterSettings after) {
+        String restart = ": restart them with '" + ClusterName.commandLine("down", cluster) + "' and '"
+                + ClusterName.commandLine("up", cluster) + "'.";
+        if (!before.memory().equals(after.memory())) {
+            console.out().println("The memory setting is saved, but running members keep their current heap" + restart);
+        }
+        if (!before.memberFlags().equals(after.memberFlags())) {
+            console.out().println("The member flags are saved, but running members keep their current flags" + restart);
+        }
     }
 
     void failed(ClusterException e) {

@@ -107,8 +107,10 @@ class CompletionTest {
                         "--from",
                         "--help",
                         "--host-whitelist",
+                        "--member-flag",
                         "--members",
                         "--memory",
+                        "--unset-member-flag",
                         "--yes");
         assertThat(candidates(shell, "ls", "-")).contains("--json").doesNotContain("--detach");
     }

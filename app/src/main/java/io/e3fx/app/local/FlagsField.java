@@ -1,0 +1,26 @@
+package io.e3fx.app.local;
+
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import java.util.List;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+
+/** The input for the etcd flags of every member. */
+public final class FlagsField extends VBox {
+    private final TextField input = new TextField();
+
+    public FlagsField(List<String> flags, Texts texts) {
+        input.setId("cluster-flags");
+        input.setText(String.join(" ", flags));
+        input.setPromptText(texts.get("clusterFlags.prompt"));
+        getChildren().add(RequestDialog.field(texts.get("clusterFlags.field"), input));
+    }
+
+    /** Returns the unvalidated flags. A flag ends where the next begins, so a value with spaces needs no quotes. */
+    public List<String> value() {
+        return input.getText().isBlank()
+                ? List.of()
+                : List.of(input.getText().strip().split("\\s+(?=-)", -1));
+    }
+}

@@ -1,0 +1,117 @@
+package io.e3fx.launcher.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The rules for the etcd flags that a user adds to every member of a local cluster. */
+public final class ExtraFlags {
+
+    /** One argument per flag, so that its name is known without its type. */
+    private static final Pattern SYNTAX = Pattern.compile("--?[a-z][a-z0-9-]*(=\\P{Cntrl}*)?");
+
+    private record Owned(String namePattern, String reason) {}
+
+    private static final List<Owned> OWNED = List.of(
+            new Owned(
+                    "name|(data|wal)-dir|(listen|advertise|initial-advertise)-.*urls",
+                    "each member needs its own value"),
+            new Owned("initial-cluster(-state|-token)?|force-new-cluster", "e3fx manages the membership"),
+            new Owned("initial-snapshot", "use 'e3fx up --from'"),
+            new Owned("host-whitelist", "use 'e3fx up --host-whitelist'"),
+            new Owned(
+                    ".*((cert|key|ca|crl)-file|cert-auth|cert-allowed-.*|auto-tls)",
+                    "'e3fx up --tls' manages the certificates"),
+            new Owned("enable-v2", "e3fx manages the members through the v2 API"),
+            new Owned(
+                    "config-file|log-outputs?|exit-on-stdin-close|stay-file|fault-injection|version|help|h",
+                    "e3fx manages the member processes"));
+
+    /** A member validates its TLS settings only if it has a secure URL. The check opens no port and writes no file. */
+    private static final List<String> WITH_TLS = List.of(
+            "--auto-tls",
+            "--listen-client-urls=https://localhost:2379",
+            "--advertise-client-urls=https://localhost:2379");
+
+    private ExtraFlags() {}
+
+    /** Returns a flag without its dashes and value. */
+    static String name(String flag) {
+        return flag.replaceFirst("^--?", "").split("=", 2)[0];
+    }
+
+    /**
+     * Applies changes to the stored flags. An added flag replaces those of the same name.
+     *
+     * @throws ClusterException if a removed flag is not stored
+     */
+    public static List<String> change(List<String> stored, List<String> added, List<String> removed)
+            throws ClusterException {
+        List<String> flags = new ArrayList<>(stored);
+        for (String name : removed.stream().map(ExtraFlags::name).distinct().toList()) {
+            if (!flags.removeIf(flag -> name(flag).equals(name))) {
+                throw new ClusterException("--" + name + " is not a member flag of this cluster, which has "
+                        + (stored.isEmpty() ? "none" : String.join(" ", stored)));
+            }
+        }
+        added.forEach(newer -> flags.removeIf(flag -> name(flag).equals(name(newer))));
+        flags.addAll(added);
+        return flags;
+    }
+
+    /**
+     * Validates the flags with the member's own parser, in a short process. Call this before storing or deleting anything.
+     *
+     * @return the member's warnings about flags without effect
+     * @throws ClusterException if the launcher owns a flag, or a member would reject it or ignore its value as invalid
+     */
+    public static List<String> check(List<String> flags) throws ClusterException, InterruptedException {
+        for (String flag : flags) {
+            requireAllowed(flag);
+        }
+        if (flags.isEmpty()) {
+            return List.of();
+        }
+        List<String> arguments = new ArrayList<>(WITH_TLS);
+        arguments.addAll(flags);
+        List<String> command = NodeRuntime.find()
+                .command(
+                        List.of(
+                                "-De3fx.checkFlags=true",
+                                "-Xlog:disable",
+                                "-Dstdout.encoding=UTF-8",
+                                "-Dstderr.encoding=UTF-8"),
+                        arguments);
+        try {
+            Process process =
+                    NodeCommand.process(command).redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+            List<String> errors = output.lines()
+                    .filter(line -> !line.contains(" has no effect"))
+                    .toList();
+            if (process.waitFor() != 0 || !errors.isEmpty()) {
+                throw new ClusterException(
+                        "invalid member flags: " + String.join(" ", errors).replace(" is ignored", ""));
+            }
+            return output.lines().toList();
+        } catch (IOException e) {
+            throw new ClusterException("cannot check the member flags: " + ClusterException.reason(e), e);
+        }
+    }
+
+    private static void requireAllowed(String flag) throws ClusterException {
+        if (!SYNTAX.matcher(flag).matches()) {
+            throw new ClusterException(
+                    "'" + flag + "' is not a member flag: write --NAME=VALUE, such as --max-txn-ops=16");
+        }
+        for (Owned owned : OWNED) {
+            if (name(flag).matches(owned.namePattern())) {
+                throw new ClusterException("--" + name(flag) + " cannot be a member flag: " + owned.reason());
+            }
+        }
+    }
+}

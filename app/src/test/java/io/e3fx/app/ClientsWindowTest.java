@@ -17,6 +17,7 @@ import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.control.TableView;
 import org.junit.jupiter.api.Test;
 
 class ClientsWindowTest extends KitWindow {
@@ -80,6 +81,28 @@ class ClientsWindowTest extends KitWindow {
                         "v2 DELETE /none HTTP 404");
         assertThat(clients()).flatExtracting(ClientReport::leases).containsExactly(7L);
         assertThat(clients().toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void sortsByWatchesAndCountsNoErrorForAMissingKey() {
+        cluster.http("GET", "/v2/keys/none", "");
+        cluster.enableAuth();
+        openClients(TestCluster.ROOT);
+
+        TableView<ClientReport> table = driver.robot().lookup("#clients-table").queryTableView();
+        driver.robot()
+                .interact(() -> table.getSortOrder()
+                        .setAll(table.getColumns()
+                                .filtered(column -> column.getText().equals("Watches"))));
+        driver.advance(POLL);
+
+        assertThat(clients().getLast().watchCount()).isOne();
+        assertThat(clients())
+                .flatExtracting(ClientReport::methods)
+                .filteredOn(method -> method.name().equals("v2 GET"))
+                .extracting(Method::lastError)
+                .isNotEmpty()
+                .doesNotContain("HTTP 404");
     }
 
     @Test

@@ -52,7 +52,9 @@ final class ClientsView extends BorderPane {
         table = ui.<ClientReport>table("table", "title")
                 .identifiedBy(ClientReport::id)
                 .column("address", 110, client -> client.id().address())
+                .sortedBy(Comparator.comparing(client -> client.id().address()))
                 .column("user", 80, client -> client.id().user())
+                .sortedBy(Comparator.comparing(client -> client.id().user()))
                 .column("agent", 150, client -> client.id().userAgent())
                 .sortedBy(Comparator.comparing(client -> client.id().userAgent()))
                 .column("rate", 115, client -> ui.text("rate", client.total().requestsPerSecond()))
@@ -62,6 +64,7 @@ final class ClientsView extends BorderPane {
                 .column("errors", 70, client -> Texts.number(client.total().errors()))
                 .sortedBy(Comparator.comparingLong(client -> client.total().errors()))
                 .column("watches", 100, client -> Texts.number(client.watchCount()))
+                .sortedBy(Comparator.comparingLong(ClientReport::watchCount))
                 .column(
                         "leases",
                         85,

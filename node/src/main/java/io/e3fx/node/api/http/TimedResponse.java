@@ -2,6 +2,7 @@ package io.e3fx.node.api.http;
 
 import io.e3fx.node.stats.HttpMetrics;
 import io.e3fx.node.stats.RecordedCall;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -43,7 +44,9 @@ public final class TimedResponse extends Callback.Nested {
                     response.getStatus(),
                     System.nanoTime() - request.getHeadersNanoTime());
         }
-        endRecord(response.getStatus() >= 400 ? "HTTP " + response.getStatus() : "");
+        // As in v3, reading a missing key is not an error.
+        boolean isMiss = response.getStatus() == 404 && List.of("GET", "HEAD").contains(request.getMethod());
+        endRecord(response.getStatus() >= 400 && !isMiss ? "HTTP " + response.getStatus() : "");
         super.succeeded();
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 class RequestsPaneTest extends KitWindow {
+    private static final String ALL_KEYS = "'key':'AA==','range_end':'AA=='";
 
     @Test
     void runsCurlCommandAfterProductionConfirmationAndLogsIt() {
@@ -62,6 +64,50 @@ class RequestsPaneTest extends KitWindow {
         driver.type("production\n");
         expect("Done.");
         assertThat(cluster.entries()).hasSize(1);
+    }
+
+    @Test
+    void curlFollowsTheRulesOfEtcdctlCommands() {
+        put("/a", "1");
+        put("/b", "2");
+        openDialog(access(ApiVersion.V3));
+        assertRejected(curl("cluster/member/remove", "{'ID':1}"), "Use the Cluster page");
+
+        run(curl("kv/deleterange", "{'key':'AA==','range_end':'__8='}"));
+        expect("could not be counted");
+        driver.press(KeyCode.ESCAPE);
+        run("curl -XDELETE " + cluster.url() + "/v2/keys/d?recursive=true");
+        expect("could not be counted");
+        driver.press(KeyCode.ESCAPE);
+        run(curl("kv/txn", "{'success':[{},{'request_txn':{'success':[{'requestDeleteRange':{" + ALL_KEYS + "}}]}}]}"));
+        expect("up to 2 keys. Undo can restore");
+        assertThat(cluster.entries()).hasSize(2);
+    }
+
+    @Test
+    void doesNotDropAMalformedComparison() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
+
+        run(curl("kv/txn", "{'compare':{'key':'L2E=','version':0},'success':[{'request_put':{'key':'L2E='}}]}"));
+        driver.type("production\n");
+
+        expect("Status 400");
+        assertThat(get("/a")).isEqualTo("1");
+    }
+
+    @Test
+    void explainsCompactionAndAuthenticationBeforeRunningThem() {
+        openDialog(access(ApiVersion.V3));
+
+        run("auth disable");
+        expect("Anyone who can reach the cluster");
+        driver.press(KeyCode.ESCAPE);
+        run("auth enable");
+        expect("Clients without credentials");
+        driver.press(KeyCode.ESCAPE);
+        run(curl("kv/compaction", "{'revision':1}"));
+        expect("discards all history");
     }
 
     @Test
@@ -122,6 +168,14 @@ class RequestsPaneTest extends KitWindow {
         expect("Only the first 1,000 keys");
         run("get --prefix '' --sort-by modify --limit 1");
         assertThat(text("#run-answer")).contains("would load all 10,001 keys");
+        run(curl("kv/range", "{" + ALL_KEYS + ",'min_mod_revision':5}"));
+        expect("would load all 10,001 keys");
+        var _ = cluster.traffic().takeRequests();
+        run(curl("kv/range", "{" + ALL_KEYS + "}"));
+        expect("at most 1,000 keys");
+        assertThat(cluster.traffic().takeRequests())
+                .anyMatch(
+                        sent -> sent.message().orElse(null) instanceof RangeRequest range && range.getLimit() == 1000);
         run("watch /w");
         put("/w", "1");
         driver.expect("the event", () -> text("#run-answer").equals("PUT\n/w\n1\n"));
@@ -130,6 +184,16 @@ class RequestsPaneTest extends KitWindow {
         expect("cut at 64 KiB");
         run("del --prefix /d");
         expect("up to 10,001 keys. This cannot be undone.");
+    }
+
+    @Test
+    void suggestsARemedyForAnOversizedRead() {
+        IntStream.range(0, 17).forEach(i -> put("/d/" + i, "v".repeat(1 << 20)));
+        openDialog(access(ApiVersion.V3));
+
+        run("get --prefix /d");
+
+        expect("add --limit or --keys-only");
     }
 
     @Test
@@ -149,6 +213,10 @@ class RequestsPaneTest extends KitWindow {
         driver.click("#requests-runCurl");
         driver.press(KeyCode.UP);
         assertThat(text("#run-line")).isEqualTo("get '/my app/name'");
+    }
+
+    private String curl(String method, String json) {
+        return "curl " + cluster.url() + "/v3/" + method + " -d '" + json.replace('\'', '"') + "'";
     }
 
     private void openDialog(ConnectionSettings access) {

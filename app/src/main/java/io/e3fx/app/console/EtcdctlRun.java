@@ -4,22 +4,19 @@ import com.google.protobuf.Message;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.requests.CommandCalls;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
-import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
@@ -30,7 +27,6 @@ import io.e3fx.messages.RangeRequest;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,13 +49,12 @@ record EtcdctlRun(
 
     /** Why the command is not run here. */
     Optional<String> rejection() {
-        if (plan.name().matches("member (?!list).*|defrag|move-leader")) {
-            return Optional.of(text("clusterPage", plan.name()));
-        }
+
         if (plan.hasUnreadInput() || (need().isPresent() && line.isRedirected())) {
             return Optional.of(text("oneCommand"));
         }
-        return need().filter(_ -> namesOtherCluster()).map(_ -> text("otherCluster", plan.endpoints()));
+        return rules().rejection()
+                .or(() -> need().filter(_ -> namesOtherCluster()).map(_ -> text("otherCluster", plan.endpoints())));
     }
 
     Stream<String> notes() {
@@ -80,44 +75,13 @@ record EtcdctlRun(
         return need().isEmpty() || plan.name().equals("lease keep-alive");
     }
 
-    /** What the user must confirm first, if anything. Blocks. */
-    Optional<String> warning() throws EtcdException, InterruptedException {
-        if (CommandCalls.operations(plan.request()).stream().noneMatch(CommandCalls::isBulk)) {
-            return Optional.of(text(plan.name().equals("compaction") ? "compacts" : "noUndo"))
-                    .filter(_ -> plan.name().matches("compaction|auth .*|.* (delete|passwd|revoke-.*)"));
-        }
-        try {
-            long count = calls.countDeleted(plan.request());
-            ReadBounds undo = JournalLimits.defaults().captured();
-            boolean isUndoable = writesKeys() && count <= undo.maxNodes();
-            return Optional.of(
-                    text("deletes", count, text(isUndoable ? "undoLimit" : "noUndo", undo.maxValueBytes() >> 20)));
-        } catch (EtcdException failure) {
-            if (failure.is(EtcdException.Reason.PERMISSION_DENIED)) {
-                return Optional.of(text("uncounted"));
-            }
-            throw failure;
-        }
-    }
-
-    void confirm(Optional<String> warning, Runnable run) {
+    RequestRules rules() {
         boolean isSecret = plan.hasPassword() || plan.name().equals("user add");
         String what = isSecret
                 ? plan.name()
                 : RequestRunDialog.shorten(
                         line.command().words().stream().map(Quoting::sh).collect(Collectors.joining(" ")));
-        if (warning.isPresent() && !page.safeguard().productionProperty().get()) {
-            page.form(Icon.WARNING, "run.confirm", plan.name())
-                    .destructive()
-                    .add(Nodes.paragraph(what, "dialog-path"))
-                    .paragraph(warning.get())
-                    .confirm(run);
-        } else if (need().isPresent()) {
-            page.safeguard()
-                    .confirmIfProduction(warning.map(text -> what + "\n" + text).orElse(what), run);
-        } else {
-            run.run();
-        }
+        return new RequestRules(page, plan.name(), what, request(), need().isPresent());
     }
 
     /** Runs the command and describes its outcome. Blocks. */
@@ -151,10 +115,6 @@ record EtcdctlRun(
 
     private static RawRequest raw(V3Method<?> method, Message request) {
         return RawRequest.parse("POST", method.gatewayPath(), Optional.of(MessageJson.text(request)));
-    }
-
-    private static RawReply raw(Reply<? extends Message> reply) {
-        return new RawReply(reply.endpoint(), 200, Map.of(), MessageJson.text(reply.value()));
     }
 
     private String text(String name, Object... facts) {
@@ -207,6 +167,9 @@ record EtcdctlRun(
             } catch (EtcdException failure) {
                 if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
                     remarks.add(text("unknown"));
+                } else if (failure instanceof RejectedException rejected
+                        && rejected.error().message().startsWith(GrpcResponse.TOO_LARGE)) {
+                    remarks.add(text("narrow"));
                 }
                 throw failure;
             }
@@ -216,8 +179,8 @@ record EtcdctlRun(
                 throws EtcdException, InterruptedException {
             RawRequest raw = raw(method, request);
             page.cluster().kubernetesGuard().check(raw);
-            Reply<A> reply = keys.run(raw, () -> calls.send(method, request), EtcdctlRun::raw);
-            if (JournaledKeys.isWrittenByV3(raw, raw(reply))) {
+            Reply<A> reply = keys.run(raw, () -> calls.send(method, request), CommandCalls::raw);
+            if (JournaledKeys.isWrittenByV3(raw, CommandCalls.raw(reply))) {
                 remarks.add(text(keys.isUndoable(keys.number()) ? "undoable" : "noUndo"));
             }
             return reply;

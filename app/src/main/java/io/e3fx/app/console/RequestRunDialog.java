@@ -14,6 +14,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.members.ObservedCluster;
@@ -102,8 +103,10 @@ final class RequestRunDialog extends RequestDialog {
         stop.setVisible(false);
         action().disableProperty().bind(isBusy.or(ready.isEqualTo(Optional.empty())));
         if (replayed.isPresent()) {
-            prepare(replayed.get(), false, Stream.empty());
-            notes.setText(ui.text(replayed.get().isRead() ? "replay.read" : "replay.write"));
+            prepare(
+                    replayed.get(),
+                    false,
+                    Stream.of(ui.text(replayed.get().isRead() ? "replay.read" : "replay.write")));
             setDestructive(!replayed.get().isRead());
         } else {
             field.line().textProperty().subscribe(this::read);
@@ -195,17 +198,24 @@ final class RequestRunDialog extends RequestDialog {
         EtcdctlRun run = next.get();
         boolean hasPassword = run.plan().hasPassword() || hasPassword(run.request());
         boolean isComplete = !run.plan().name().equals("txn") && !text.endsWith("\\");
-        Ready command = new Ready(run.need(), hasPassword, isComplete, () -> confirm(next.get()));
+        Ready command =
+                new Ready(run.need(), hasPassword, isComplete, () -> confirm(run.rules(), () -> start(next.get())));
         run.rejection().ifPresentOrElse(notes::setText, () -> prepare(command, run.request(), run.notes()));
     }
 
     /** Anything but a read is confirmed like a bulk change, because its effect is unknown. */
     private void prepare(RawRequest next, boolean hasLogin, Stream<String> remarks) {
-        Runnable send = next.isRead()
-                ? () -> send(next)
-                : () -> page.safeguard().confirmIfProduction(next.method() + " " + next.path(), () -> send(next));
+        RequestRules rules = new RequestRules(page, next);
         Optional<Need> need = Optional.of(Need.MAINTAIN).filter(_ -> !next.isRead());
-        prepare(new Ready(need, hasLogin || hasPassword(next), false, send), next, remarks);
+        Ready command = new Ready(need, hasLogin || hasPassword(next), false, () -> confirm(rules, () -> send(next)));
+        Stream<String> limit = page
+                .session()
+                .commandCalls()
+                .flatMap(_ -> CommandCalls.parse(next))
+                .filter(CommandCalls::isLimited)
+                .map(_ -> texts.get("run.note.LIMIT", CommandCalls.MAX_KEYS))
+                .stream();
+        rules.rejection().ifPresentOrElse(notes::setText, () -> prepare(command, next, Stream.concat(remarks, limit)));
     }
 
     private void prepare(Ready command, RawRequest next, Stream<String> remarks) {
@@ -240,13 +250,13 @@ final class RequestRunDialog extends RequestDialog {
         running.request(() -> sender.run(next), this::showResponse, this::showFailure);
     }
 
-    private void confirm(EtcdctlRun run) {
+    private void confirm(RequestRules rules, Runnable run) {
         begin(true);
         running.request(
-                run::warning,
+                rules::warning,
                 warning -> {
                     finish("");
-                    run.confirm(warning, () -> start(run));
+                    rules.confirm(warning, run);
                 },
                 this::showFailure);
     }
@@ -300,7 +310,10 @@ final class RequestRunDialog extends RequestDialog {
     }
 
     private void showFailure(EtcdException failure) {
-        finish(page.describe(failure));
+        finish(
+                failure instanceof TooLargeException large
+                        ? texts.get("run.tooMany", large.count(), CommandCalls.MAX_LOADED_KEYS)
+                        : page.describe(failure));
         Nodes.show(responseBody, false);
     }
 

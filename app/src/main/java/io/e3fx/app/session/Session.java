@@ -235,7 +235,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     private RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        Optional<RawReply> reply = client instanceof V3Client v3 ? v3.send(request) : Optional.empty();
+        Optional<RawReply> reply = Optional.empty();
+        if (client instanceof V3Client v3) {
+            reply = new CommandCalls(v3.calls()).send(request);
+            reply = reply.isPresent() ? reply : v3.send(request);
+        }
         return reply.isPresent() ? reply.get() : http.send(request);
     }
 

@@ -6,8 +6,11 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -15,6 +18,7 @@ import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
+import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
@@ -22,26 +26,46 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The calls for typed etcdctl commands, with the bounds that protect the cluster. All of them block. Thread-safe. */
+/** The calls for etcdctl and curl commands, with the bounds that protect the cluster. All of them block. Thread-safe. */
 public record CommandCalls(V3Calls calls) {
 
     public static final int MAX_KEYS = 1000;
 
-    /** The most keys in a range that etcd has to load completely: to sort it, or to return previous values. */
+    /** The most keys in a range that etcd has to load completely: to sort or filter it, or to return previous values. */
     public static final int MAX_LOADED_KEYS = 10_000;
 
     public static final int MAX_COMPLETIONS = 16;
     private static final long MAX_RANGE_BYTES = 16 << 20;
 
+    /** The message of a valid gateway request that can read or delete many keys. */
+    public static Optional<Message> parse(RawRequest request) {
+        return GatewayCall.of(request)
+                .map(GatewayCall::payload)
+                .flatMap(payload -> Stream.<Message.Builder>of(
+                                RangeRequest.newBuilder(),
+                                DeleteRangeRequest.newBuilder(),
+                                TxnRequest.newBuilder(),
+                                LeaseRevokeRequest.newBuilder())
+                        .filter(typed -> typed.getDescriptorForType().equals(payload.getDescriptorForType()))
+                        .findFirst()
+                        .map(typed -> typed.mergeFrom(payload).build()));
+    }
+
+    public static RawReply raw(Reply<? extends Message> reply) {
+        return new RawReply(reply.endpoint(), 200, Map.of(), MessageJson.text(reply.value()));
+    }
+
     /** The operations in both branches of a transaction, or else the request itself. */
     public static List<Message> operations(Message request) {
         return request instanceof TxnRequest txn
                 ? Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                        .map(one ->
-                                (Message) one.getAllFields().values().iterator().next())
+                        .flatMap(one -> one.getAllFields().values().stream())
+                        .flatMap(one -> operations((Message) one).stream())
                         .toList()
                 : List.of(request);
     }
@@ -92,10 +116,23 @@ public record CommandCalls(V3Calls calls) {
         return calls.call(method, bounded.build());
     }
 
+    /** Sends a gateway request with the same limits; absent, and not sent, if none applies to its method. */
+    public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
+        return switch (parse(request).orElse(null)) {
+            case RangeRequest range -> Optional.of(raw(send(V3Method.RANGE, range)));
+            case DeleteRangeRequest delete -> Optional.of(raw(send(V3Method.DELETE_RANGE, delete)));
+            case TxnRequest txn -> Optional.of(raw(send(V3Method.TXN, txn)));
+            case null, default -> Optional.empty();
+        };
+    }
+
     private void limit(List<RequestOp.Builder> branch) throws EtcdException, InterruptedException {
         for (RequestOp.Builder operation : branch) {
             if (operation.hasRequestRange()) {
                 limit(operation.getRequestRangeBuilder());
+            } else if (operation.hasRequestTxn()) {
+                limit(operation.getRequestTxnBuilder().getSuccessBuilderList());
+                limit(operation.getRequestTxnBuilder().getFailureBuilderList());
             }
         }
     }
@@ -106,12 +143,25 @@ public record CommandCalls(V3Calls calls) {
             // Without an order, etcd applies the limit before it sorts.
             range.setSortOrder(RangeRequest.SortOrder.ASCEND);
         }
-        if (range.getSortOrder() != RangeRequest.SortOrder.NONE) {
+        boolean isFiltered = range.getMinModRevision() != 0
+                || range.getMaxModRevision() != 0
+                || range.getMinCreateRevision() != 0
+                || range.getMaxCreateRevision() != 0;
+        if (isFiltered || range.getSortOrder() != RangeRequest.SortOrder.NONE) {
             requireLoadable(count(range.clone()));
         }
-        if (!range.getRangeEnd().isEmpty() && (range.getLimit() <= 0 || range.getLimit() > MAX_KEYS)) {
+        if (isLimited(range.build())) {
             range.setLimit(MAX_KEYS);
         }
+    }
+
+    /** Whether the request allows a read of more than {@link #MAX_KEYS}. */
+    public static boolean isLimited(Message request) {
+        return operations(request).stream()
+                .anyMatch(one -> one instanceof RangeRequest range
+                        && !range.getRangeEnd().isEmpty()
+                        && !range.getCountOnly()
+                        && (range.getLimit() <= 0 || range.getLimit() > MAX_KEYS));
     }
 
     /** Whether {@link #MAX_KEYS} has cut a range in this response. */

@@ -11,7 +11,7 @@ public interface RawRequests {
     record Response(RawReply reply, Duration duration) {}
 
     /**
-     * Sends a request unchanged and waits for the response. It is retried at another member only if it is a read or was not
+     * Sends a request, within the limits of {@link CommandCalls}, and waits for the response. It is retried at another member only if it is a read or was not
      * sent. Interruption cancels it, and leaves the outcome of a write unknown.
      */
     Response run(RawRequest request) throws EtcdException, InterruptedException;

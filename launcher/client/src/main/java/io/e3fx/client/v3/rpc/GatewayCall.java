@@ -92,8 +92,7 @@ public record GatewayCall(String path, MethodDescriptor method, boolean isRead, 
                     continue;
                 }
                 if (field.isRepeated()) {
-                    List<?> values = entry.getValue() instanceof List<?> list ? list : List.of();
-                    for (Object value : values) {
+                    for (Object value : json.list(name, Object.class)) {
                         message.addRepeatedField(field, value(field, value));
                     }
                 } else {

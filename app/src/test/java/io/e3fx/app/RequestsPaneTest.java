@@ -9,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,6 +28,7 @@ class RequestsPaneTest extends KitWindow {
         assertThat(driver.isUsable("#dialog-action")).isFalse();
         driver.enter("#run-line", "curl " + cluster.url() + "/v3/kv/put -d '{\"key\":\"L2E=\",\"value\":\"MQ==\"}'");
         driver.click("#dialog-action");
+        driver.settle();
         assertThat(get("/a")).isEmpty();
         driver.type("production\n");
         driver.expect("the response", () -> driver.isUsable("#run-answer"));
@@ -94,6 +96,22 @@ class RequestsPaneTest extends KitWindow {
 
         expect("Status 400");
         assertThat(get("/a")).isEqualTo("1");
+    }
+
+    @Test
+    void undoesCurlWriteThatEndsAfterTheDialogHasClosed() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3));
+        var response = cluster.traffic().holdNextResponse(SentRequest.named("DeleteRange"));
+
+        run(curl("kv/deleterange", "{'key':'L2E='}"));
+        driver.click("#dialog-cancel");
+        response.release();
+        driver.settle();
+        assertThat(get("/a")).isEmpty();
+        driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
+
+        driver.expect("the undo", () -> get("/a").equals("1"));
     }
 
     @Test

@@ -247,7 +247,11 @@ final class RequestRunDialog extends RequestDialog {
 
     private void send(RawRequest next) {
         begin(next.isRead());
-        running.request(() -> sender.run(next), this::showResponse, this::showFailure);
+        if (next.isRead()) {
+            running.request(() -> sender.run(next), this::showResponse, this::showFailure);
+        } else {
+            var _ = page.context().background().request(() -> sender.run(next), this::showResponse, this::showFailure);
+        }
     }
 
     private void confirm(RequestRules rules, Runnable run) {
@@ -287,7 +291,7 @@ final class RequestRunDialog extends RequestDialog {
         stop.setVisible(false);
         status.setText(outcome);
         if (isClosed) {
-            page.host().warn("etcdctl: " + outcome);
+            page.host().warn(texts.get("requests.title") + ": " + outcome);
         }
     }
 

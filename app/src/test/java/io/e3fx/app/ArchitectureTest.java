@@ -60,7 +60,7 @@ class ArchitectureTest {
             keys.tabs: keys.editor keys.tree page ui
             keys.tree: format session.. ui
             keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff ui.text
-            local: cluster.members connect.snapshot local.experiments page ui
+            local: cluster.members connect.snapshot local.experiments page session.connection ui
             local.experiments: cluster.timeline page ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
             page: copyas format keys.editor keys.tree session.. ui ui.value

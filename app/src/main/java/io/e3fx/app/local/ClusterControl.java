@@ -1,6 +1,7 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -75,6 +76,16 @@ public interface ClusterControl {
      * @return empty if there are none, or if they cannot be adopted now
      */
     Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events);
+
+    /** Reads the certificates and the password, as starting and adopting do. Returns the error message, if any. */
+    default Optional<String> readLogin() {
+        return Optional.empty();
+    }
+
+    /** Returns a connection with the certificates and the password that were last read. Does not block. */
+    default ConnectionSettings connection(List<Endpoint> endpoints) {
+        return ConnectionSettings.of(endpoints);
+    }
 
     /** Sets whether the members keep running when the app exits. Returns the error message, if any. */
     Optional<String> setLifetime(Lifetime lifetime);

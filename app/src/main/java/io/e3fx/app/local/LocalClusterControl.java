@@ -1,7 +1,10 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -16,7 +19,9 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Controls one local cluster, which the app owns from start to close. Thread-safe. */
@@ -39,6 +45,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     private final Path folder;
     private final ClusterTexts texts;
     private @Nullable LocalCluster cluster;
+    private volatile Function<List<Endpoint>, ConnectionSettings> connections = ConnectionSettings::of;
 
     public LocalClusterControl(Path folder, ClusterTexts texts) {
         this.folder = folder;
@@ -66,6 +73,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             prepared.accept(opened.layout().members());
             return startAndAwaitReady(opened, spawned);
         } catch (ClusterInUseException inUse) {
+            var _ = readLogin(); // Its owner may still be creating the files.
             return new Outcome.Failed(texts.message(inUse), inUse.endpoints());
         } catch (ClusterException failure) {
             return new Outcome.Failed(texts.message(failure), List.of());
@@ -115,6 +123,28 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     private static Outcome.Ready ready(LocalCluster opened) {
         return new Outcome.Ready(opened.layout().endpoints(), opened.isDetached() ? Origin.FOUND : Origin.STARTED);
+    }
+
+    @Override
+    public Optional<String> readLogin() {
+        try {
+            LocalAccess access = new KnownCluster(folder).readStatus().layout().access();
+            Optional<Credentials> root = access.credentials();
+            Optional<ConnectionSettings.Tls> tls = access.security().tls()
+                    ? Optional.of(ConnectionSettings.Tls.read(access.tlsFiles(), ""))
+                    : Optional.empty();
+            connections = endpoints -> new ConnectionSettings(endpoints, root, tls, AddressMap.NONE);
+            return Optional.empty();
+        } catch (ClusterException failure) {
+            return Optional.of(texts.message(failure));
+        } catch (IOException failure) {
+            return Optional.of(ClusterException.reason(failure));
+        }
+    }
+
+    @Override
+    public ConnectionSettings connection(List<Endpoint> endpoints) {
+        return connections.apply(endpoints);
     }
 
     @Override
@@ -280,6 +310,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         if (cluster == null) {
             ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
+            var _ = readLogin(); // Opening has just read the same files.
         }
         return cluster;
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.client.transport.Endpoint;
@@ -179,6 +180,16 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 onRunning(found.get(), ready);
             }
         });
+    }
+
+    /** Prepares {@link #connection} for a cluster that another process runs. {@code done} receives the error, if any. */
+    public void readLogin(Consumer<Optional<String>> done) {
+        background.run(control::readLogin, done);
+    }
+
+    /** Returns a connection with the cluster's certificates and root password, if it has any. */
+    public ConnectionSettings connection(List<Endpoint> members) {
+        return control.connection(members);
     }
 
     /** Toggles whether the members keep running when the app exits. Does nothing unless the cluster is running. */

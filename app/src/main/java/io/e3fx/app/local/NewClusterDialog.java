@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.snapshot.LaterWrites;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,12 +26,13 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.stage.Window;
 
-/** Asks for the name, size and memory of a new cluster on this machine. */
+/** Asks for the name and settings of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
 
     private final List<String> taken;
@@ -39,6 +41,8 @@ public final class NewClusterDialog extends RequestDialog {
     private final TextField name = new TextField();
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
+    private final CheckBox tls;
+    private final CheckBox auth;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
     private final PathField from;
@@ -72,6 +76,11 @@ public final class NewClusterDialog extends RequestDialog {
         memory = new MemoryField(Optional.empty(), texts);
         flags = new FlagsField(List.of(), texts);
         Controls ids = new Controls(texts, "new-cluster");
+        tls = ids.id("tls", new CheckBox(texts.get("newCluster.tls")));
+        auth = ids.id("auth", new CheckBox(texts.get("newCluster.auth")));
+        Label access = Nodes.shownWhen(
+                Nodes.paragraph(texts.get("newCluster.access"), "dialog-sentence"),
+                tls.selectedProperty().or(auth.selectedProperty()));
         name.setId("new-cluster-name");
         // A cluster created from a snapshot should not take the default cluster's name. It defaults to one member, to
         // save memory.
@@ -91,6 +100,9 @@ public final class NewClusterDialog extends RequestDialog {
                 field(texts.get("newCluster.members"), sizes),
                 note,
                 memory,
+                tls,
+                auth,
+                access,
                 flags,
                 field(texts.get("newCluster.from"), from),
                 laterWrites);
@@ -150,6 +162,7 @@ public final class NewClusterDialog extends RequestDialog {
                             OptionalInt.empty(),
                             Optional.empty(),
                             from.path().map(SavedCluster::new))
+                    .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
             showError(texts.get("clusterMemory.invalid"));

@@ -8,6 +8,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
@@ -27,7 +28,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         void showStart(LocalViewModel cluster);
 
         /** Shows a cluster in the tab of this title. */
-        void show(String title, List<Endpoint> endpoints, MemberActions actions);
+        void show(String title, ConnectionSettings connection, MemberActions actions);
 
         /** Closes the tab of this title, if there is one. */
         void close(String title);
@@ -67,7 +68,7 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Opens the cluster in its own tab, regardless of who started it. */
     void show(LocalViewModel cluster, List<Endpoint> endpoints) {
-        place.show(title(cluster), endpoints, cluster);
+        place.show(title(cluster), cluster.connection(endpoints), cluster);
     }
 
     /** Asks for a name and a size, and starts a new cluster. */
@@ -93,7 +94,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         LocalViewModel cluster = clusters.named(known.name());
         boolean isOurs = cluster.phaseProperty().get() != LocalViewModel.Phase.STOPPED;
         if (known.state() == LocalClusters.State.RUNNING && !isOurs) {
-            show(cluster, known.endpoints());
+            cluster.readLogin(problem -> problem.ifPresentOrElse(host::warn, () -> show(cluster, known.endpoints())));
         } else {
             start(cluster);
         }

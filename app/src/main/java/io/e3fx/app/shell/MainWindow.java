@@ -408,9 +408,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }
 
         @Override
-        public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
-            ConnectionSettings access =
-                    ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator());
+        public void show(String title, ConnectionSettings connection, MemberActions actions) {
+            ConnectionSettings access = connection.in(context.environment()).withSeparator(settingsStore.separator());
             Consumer<ApiVersion> open = api -> {
                 ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api));
                 tabs.open(title, found, () -> pages(found, actions), Optional.empty());

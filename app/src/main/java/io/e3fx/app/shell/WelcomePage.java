@@ -25,6 +25,8 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -134,6 +136,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Moves the known clusters, if any, to the top. Does nothing during a start, so that Cancel does not move. */
     private void arrange() {
+        // The first steps have no certificates or password.
+        Nodes.show(
+                firstSteps,
+                clusters.knownProperty().get().stream()
+                        .filter(cluster -> cluster.name().equals(ClusterName.DEFAULT))
+                        .allMatch(cluster -> cluster.settings().security().equals(Security.NONE)));
         boolean hasAny =
                 hasConnections || hasRecent || !clusters.knownProperty().get().isEmpty();
         boolean isStarting = clusters.defaultCluster().phaseProperty().get() == LocalViewModel.Phase.STARTING;

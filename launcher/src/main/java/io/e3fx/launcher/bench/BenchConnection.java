@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** A persistent, non-blocking connection to a member. Confined to the thread that sends the requests. */
 abstract class BenchConnection implements AutoCloseable {
@@ -17,14 +20,18 @@ abstract class BenchConnection implements AutoCloseable {
 
     final Endpoint member;
     private final SocketChannel channel;
+    private final ByteChannel wire;
     private final ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
 
-    BenchConnection(Endpoint member) throws IOException {
+    BenchConnection(Endpoint member, Optional<SSLContext> tls, String protocol) throws IOException {
         this.member = member;
         this.channel = SocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.connect(new InetSocketAddress(member.host(), member.port()));
+            wire = tls.isEmpty()
+                    ? channel
+                    : new TlsChannel(channel, tls.get().createSSLEngine(member.host(), member.port()), protocol);
             channel.configureBlocking(false);
         } catch (ClosedByInterruptException e) {
             throw e;
@@ -49,7 +56,7 @@ abstract class BenchConnection implements AutoCloseable {
     final int receive() throws IOException {
         int responses = 0;
         do {
-            if (channel.read(in) < 0) {
+            if (wire.read(in) < 0) {
                 throw new EOFException(member + " closed a connection");
             }
             in.flip();
@@ -68,7 +75,7 @@ abstract class BenchConnection implements AutoCloseable {
     /** Writes all bytes. Requests are small, so the socket buffer accepts them immediately. */
     final void send(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            channel.write(bytes);
+            wire.write(bytes);
         }
     }
 

@@ -21,10 +21,12 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
     static final int KEYS = 10_000;
     static final String VALUE = "x".repeat(64);
 
+    final ClientOptions options;
     private final Endpoint leader;
     private final Optional<Endpoint> follower;
 
-    MeasuredCluster(Endpoint leader, Optional<Endpoint> follower) {
+    MeasuredCluster(Endpoint leader, Optional<Endpoint> follower, ClientOptions options) {
+        this.options = options;
         this.leader = leader;
         this.follower = follower;
     }
@@ -35,13 +37,13 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
      * @throws EtcdException if an endpoint does not respond
      * @throws IOException if no endpoint is the leader
      */
-    public static MeasuredCluster find(ApiVersion api, List<Endpoint> endpoints)
+    public static MeasuredCluster find(ApiVersion api, List<Endpoint> endpoints, ClientOptions options)
             throws EtcdException, IOException, InterruptedException {
         Optional<Endpoint> leader = Optional.empty();
         List<Endpoint> followers = new ArrayList<>();
-        try (ClusterClient client = ClusterClients.open(api, endpoints, ClientOptions.defaults())) {
+        try (ClusterClient client = ClusterClients.open(api, endpoints, options)) {
             for (Endpoint endpoint : endpoints) {
-                if (endpoint.isSecure()) {
+                if (endpoint.isSecure() && options.tls().isEmpty()) {
                     throw new IOException(endpoint + ": endpoints with TLS cannot be benchmarked");
                 }
                 if (client.via(endpoint).stats().value().role() == MemberStats.Role.LEADER) {
@@ -55,8 +57,8 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
                 () -> new IOException("none of these endpoints is the leader; specify all members: " + endpoints));
         Optional<Endpoint> follower = followers.stream().findFirst();
         return switch (api) {
-            case V2 -> new MeasuredV2(leading, follower);
-            case V3 -> new MeasuredV3(leading, follower);
+            case V2 -> new MeasuredV2(leading, follower, options);
+            case V3 -> new MeasuredV3(leading, follower, options);
         };
     }
 

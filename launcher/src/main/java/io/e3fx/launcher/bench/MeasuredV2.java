@@ -1,5 +1,6 @@
 package io.e3fx.launcher.bench;
 
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,8 @@ import java.util.stream.IntStream;
 /** Benchmarks a cluster through the v2 API. */
 final class MeasuredV2 extends MeasuredCluster {
 
-    MeasuredV2(Endpoint leader, Optional<Endpoint> follower) {
-        super(leader, follower);
+    MeasuredV2(Endpoint leader, Optional<Endpoint> follower, ClientOptions options) {
+        super(leader, follower, options);
     }
 
     @Override
@@ -42,24 +43,27 @@ final class MeasuredV2 extends MeasuredCluster {
         }
     }
 
-    private static Generator generator(Endpoint member, int connections, List<byte[]> requests) throws IOException {
-        return new Generator(requests, connections, () -> new V2Connection(member));
+    private Generator generator(Endpoint member, int connections, List<byte[]> requests) throws IOException {
+        return new Generator(requests, connections, () -> new V2Connection(member, options.tls()));
     }
 
     /** Returns one PUT request per key. */
-    static List<byte[]> puts(Endpoint member) {
+    private List<byte[]> puts(Endpoint member) {
         return IntStream.range(0, KEYS)
                 .mapToObj(i -> request(member, "PUT", Integer.toString(i), "value=" + VALUE))
                 .toList();
     }
 
-    private static byte[] request(Endpoint member, String method, String key, String form) {
+    private byte[] request(Endpoint member, String method, String key, String form) {
         String text = method
                 + " /v2/keys"
                 + PREFIX
                 + key
                 + " HTTP/1.1\r\nHost: "
                 + member.authority()
+                + options.credentials()
+                        .map(user -> "\r\nAuthorization: " + user.header())
+                        .orElse("")
                 + (form.isEmpty()
                         ? ""
                         : "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + form.length())

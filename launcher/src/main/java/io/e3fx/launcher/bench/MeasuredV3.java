@@ -2,6 +2,7 @@ package io.e3fx.launcher.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.bench.V3Connection.Calls;
 import io.e3fx.messages.Compare;
@@ -53,21 +54,22 @@ final class MeasuredV3 extends MeasuredCluster {
 
     private int leases;
 
-    MeasuredV3(Endpoint leader, Optional<Endpoint> follower) {
-        super(leader, follower);
+    MeasuredV3(Endpoint leader, Optional<Endpoint> follower, ClientOptions options) {
+        super(leader, follower, options);
     }
 
     @Override
     public Generator prepare(Load load, int connections) throws IOException, InterruptedException {
         Endpoint member = memberFor(load);
+        BenchLogin login = BenchLogin.of(member, options);
         return switch (load) {
-            case PUT, PUT_FOLLOWER -> calls(member, PUT, connections, puts(KEYS));
-            case TXN -> calls(member, TXN, connections, messages(KEYS, MeasuredV3::transaction));
+            case PUT, PUT_FOLLOWER -> calls(member, login, PUT, connections, puts(KEYS));
+            case TXN -> calls(member, login, TXN, connections, messages(KEYS, MeasuredV3::transaction));
             case GET, QUORUM_GET, QUORUM_GET_FOLLOWER -> {
                 send(PUT, puts(1));
-                yield reads(load, member, connections);
+                yield reads(load, member, login, connections);
             }
-            case WATCH -> watchers(member, connections);
+            case WATCH -> watchers(member, login, connections);
             case LEASE -> renewals(member, connections, LEASES);
             case RANGE -> {
                 send(TXN, messages(KEYS_PER_RANGE / PUTS_PER_TXN, MeasuredV3::manyPuts));
@@ -75,7 +77,7 @@ final class MeasuredV3 extends MeasuredCluster {
                         .setKey(rangeKey(0))
                         .setRangeEnd(rangeKey(KEYS_PER_RANGE))
                         .build();
-                yield calls(member, RANGE, connections, List.of(read.toByteArray()));
+                yield calls(member, login, RANGE, connections, List.of(read.toByteArray()));
             }
         };
     }
@@ -84,10 +86,11 @@ final class MeasuredV3 extends MeasuredCluster {
     Generator renewals(Endpoint member, int connections, int count) throws IOException, InterruptedException {
         send(GRANT, messages(count, i -> grant(firstLease + i)));
         leases = count;
+        BenchLogin login = BenchLogin.of(member, options);
         List<byte[]> renewals = messages(
                 count,
                 i -> LeaseKeepAliveRequest.newBuilder().setID(firstLease + i).build());
-        return new Generator(renewals, connections, () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
+        return new Generator(renewals, connections, () -> stream(member, login, "etcdserverpb.Lease/LeaseKeepAlive"));
     }
 
     /** Returns a generator that puts {@code count} keys through the JSON gateway, on one connection. */
@@ -101,27 +104,28 @@ final class MeasuredV3 extends MeasuredCluster {
                         + body.length() + "\r\n\r\n" + body)
                 .map(request -> request.getBytes(StandardCharsets.US_ASCII))
                 .toList();
-        return new Generator(requests, 1, () -> new V2Connection(member));
+        return new Generator(requests, 1, () -> new V2Connection(member, Optional.empty()));
     }
 
     /** Returns a generator that reads one key. A linearizable read waits until the member has caught up. */
-    static Generator reads(Load load, Endpoint member, int connections) throws IOException {
+    static Generator reads(Load load, Endpoint member, BenchLogin login, int connections) throws IOException {
         RangeRequest read = RangeRequest.newBuilder()
                 .setKey(key(0))
                 .setSerializable(load == Load.GET)
                 .build();
-        return calls(member, RANGE, connections, List.of(read.toByteArray()));
+        return calls(member, login, RANGE, connections, List.of(read.toByteArray()));
     }
 
-    private static Generator watchers(Endpoint member, int connections) throws IOException, InterruptedException {
+    private static Generator watchers(Endpoint member, BenchLogin login, int connections)
+            throws IOException, InterruptedException {
         ByteString key = text(PREFIX + "watched");
         WatchRequest watch = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
                 .build();
         Generator generator = new Generator(
-                messages(WATCHERS, _ -> watch), connections, () -> stream(member, "etcdserverpb.Watch/Watch"));
+                messages(WATCHERS, _ -> watch), connections, () -> stream(member, login, "etcdserverpb.Watch/Watch"));
         var _ = generator.sendAll();
-        generator.listen(new V3Connection(member, PUT, Calls.UNARY), messages(1, _ -> put(key)), WATCHERS);
+        generator.listen(new V3Connection(member, login, PUT, Calls.UNARY), messages(1, _ -> put(key)), WATCHERS);
         return generator;
     }
 
@@ -156,18 +160,19 @@ final class MeasuredV3 extends MeasuredCluster {
 
     private void send(String method, List<byte[]> payloads) throws IOException, InterruptedException {
         int connections = Math.min(SETUP_CONNECTIONS, payloads.size());
-        try (Generator generator = calls(leader(), method, connections, payloads)) {
+        try (Generator generator = calls(leader(), BenchLogin.of(leader(), options), method, connections, payloads)) {
             var _ = generator.sendAll();
         }
     }
 
     /** Returns a generator that makes unary calls to one gRPC method. */
-    static Generator calls(Endpoint member, String method, int connections, List<byte[]> payloads) throws IOException {
-        return new Generator(payloads, connections, () -> new V3Connection(member, method, Calls.UNARY));
+    static Generator calls(Endpoint member, BenchLogin login, String method, int connections, List<byte[]> payloads)
+            throws IOException {
+        return new Generator(payloads, connections, () -> new V3Connection(member, login, method, Calls.UNARY));
     }
 
-    private static BenchConnection stream(Endpoint member, String method) throws IOException {
-        return new V3Connection(member, method, Calls.STREAMING);
+    private static BenchConnection stream(Endpoint member, BenchLogin login, String method) throws IOException {
+        return new V3Connection(member, login, method, Calls.STREAMING);
     }
 
     private static List<byte[]> messages(int count, IntFunction<Message> message) {

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.bench;
 
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,7 +20,7 @@ public record Training(Duration timePerLoad) {
      * @throws IOException if a request fails or times out, because the JVM would then profile error paths
      */
     public void run(Endpoint member, Endpoint leader) throws IOException, InterruptedException {
-        var v3 = new MeasuredV3(leader, Optional.of(member));
+        var v3 = new MeasuredV3(leader, Optional.of(member), ClientOptions.defaults());
         send(v3.prepare(Load.PUT, CONNECTIONS));
         send(v3.prepare(Load.PUT, 1));
         send(v3.prepare(Load.PUT_FOLLOWER, 1));
@@ -29,7 +30,7 @@ public record Training(Duration timePerLoad) {
             send(v3.prepare(Load.TXN, CONNECTIONS));
             send(v3.prepare(Load.WATCH, CONNECTIONS));
             send(v3.renewals(leader, CONNECTIONS, CONNECTIONS));
-            send(new MeasuredV2(leader, Optional.empty()).prepare(Load.PUT, 1));
+            send(new MeasuredV2(leader, Optional.empty(), ClientOptions.defaults()).prepare(Load.PUT, 1));
         }
     }
 

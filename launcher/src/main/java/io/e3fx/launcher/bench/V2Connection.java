@@ -4,14 +4,16 @@ import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** An HTTP/1.1 connection that sends pre-encoded requests. */
 final class V2Connection extends BenchConnection {
     private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
     private static final int STATUS_AT = "HTTP/1.1 ".length();
 
-    V2Connection(Endpoint member) throws IOException {
-        super(member);
+    V2Connection(Endpoint member, Optional<SSLContext> tls) throws IOException {
+        super(member, tls, "http/1.1");
     }
 
     @Override

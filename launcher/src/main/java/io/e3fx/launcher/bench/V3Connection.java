@@ -12,7 +12,7 @@ import org.eclipse.jetty.http2.hpack.HpackDecoder;
 import org.eclipse.jetty.http2.hpack.HpackException;
 
 /**
- * A plaintext gRPC connection that sends pre-encoded messages to one method, as unary calls or on a single open-ended
+ * A gRPC connection that sends pre-encoded messages to one method, as unary calls or on a single open-ended
  * stream. The HPACK dynamic table is disabled, so equal headers always have the same encoding.
  */
 final class V3Connection extends BenchConnection {
@@ -60,10 +60,10 @@ final class V3Connection extends BenchConnection {
     private byte[] goodTrailers = {};
 
     /** Opens a connection for calls to one method, such as {@code etcdserverpb.KV/Put}. */
-    V3Connection(Endpoint member, String method, Calls calls) throws IOException {
-        super(member);
+    V3Connection(Endpoint member, BenchLogin login, String method, Calls calls) throws IOException {
+        super(member, login.tls(), "h2");
         this.calls = calls;
-        this.headers = headers(member.authority(), "/" + method);
+        this.headers = headers(member.authority(), "/" + method, login);
         out.put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         frame(3 * 6, SETTINGS, 0, 0);
         out.putShort((short) 1).putInt(0); // SETTINGS_HEADER_TABLE_SIZE
@@ -197,10 +197,10 @@ final class V3Connection extends BenchConnection {
     }
 
     /** Encodes the request headers as HPACK without a dynamic table. The numbers are indexes into the static table. */
-    private static byte[] headers(String authority, String path) {
+    private static byte[] headers(String authority, String path, BenchLogin login) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         block.write(0x83); // :method: POST
-        block.write(0x86); // :scheme: http
+        block.write(login.tls().isPresent() ? 0x87 : 0x86); // :scheme: https or http
         block.write(4);
         text(block, path);
         block.write(1);
@@ -211,15 +211,25 @@ final class V3Connection extends BenchConnection {
         block.write(0);
         text(block, "te");
         text(block, "trailers");
+        login.token().ifPresent(token -> {
+            block.write(0);
+            text(block, "token");
+            text(block, token);
+        });
         return block.toByteArray();
     }
 
     private static void text(ByteArrayOutputStream block, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        if (bytes.length >= 127) {
-            throw new IllegalArgumentException("too long: " + text);
+        // RFC 7541, section 5.1.
+        int rest = bytes.length;
+        if (rest >= 127) {
+            block.write(127);
+            for (rest -= 127; rest >= 128; rest >>= 7) {
+                block.write(rest | 128);
+            }
         }
-        block.write(bytes.length);
+        block.write(rest);
         block.writeBytes(bytes);
     }
 }

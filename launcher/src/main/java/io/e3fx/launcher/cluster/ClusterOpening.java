@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
@@ -15,6 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,6 +100,7 @@ record ClusterOpening(
             FileChannel lock = lock(files);
             held = Optional.of(lock);
             ClusterOpening opening = initializer.initialize(files, lock);
+            secrets(folder, opening.cluster()).prepare(Instant.now());
             held = Optional.empty();
             return opening;
         } catch (IOException e) {
@@ -104,6 +108,10 @@ record ClusterOpening(
         } finally {
             held.ifPresent(ClusterOpening::closeQuietly);
         }
+    }
+
+    private static ClusterSecrets secrets(Path folder, ClusterRecord cluster) {
+        return new ClusterSecrets(ClusterLayout.of(folder, cluster).access());
     }
 
     /** Lets another process become the owner. */
@@ -134,6 +142,7 @@ record ClusterOpening(
             PortPlan plan = PortPlan.bootstrapping(
                     wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
+            Files.deleteIfExists(secrets(folder, cluster).authMarker());
             Files.deleteIfExists(files.initialSnapshot());
             if (spec.from().isPresent()) {
                 spec.from().get().copyTo(files.initialSnapshot());
@@ -182,6 +191,13 @@ record ClusterOpening(
             throw new ClusterException("this cluster already exists with " + members
                     + (members == 1 ? " member" : " members")
                     + ": start it without a member count, or recreate it with --fresh, which deletes its data");
+        }
+        Security has = stored.settings().security();
+        if (!has.plus(spec.security()).equals(has)) {
+            String option = spec.security().tls() && !has.tls() ? "--tls" : "--auth";
+            throw new ClusterException(
+                    "this cluster already exists without " + option
+                            + ": copy it with 'save' and 'up NAME --from', or recreate it with --fresh, which deletes its data");
         }
         if (!spec.matchesBasePort(stored)) {
             throw new ClusterException(

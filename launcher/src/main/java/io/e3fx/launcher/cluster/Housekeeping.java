@@ -1,21 +1,27 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.NoSuchElementException;
 
 /**
- * The owner's periodic tasks: rotates the members' logs, and restarts members that ran out of disk space. Runs on its
+ * The owner's periodic tasks: rotates the members' logs, renews certificates, and restarts members that ran out of disk space. Runs on its
  * own virtual thread until closed.
  */
 final class Housekeeping implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
 
     private final LocalCluster cluster;
     private final DiskSpaceWait waiting = new DiskSpaceWait();
     private final Thread thread = Thread.ofVirtual().name("housekeeping").unstarted(this::run);
+
+    private Instant nextRenewal = Instant.now().plus(RENEWAL_INTERVAL);
 
     Housekeeping(LocalCluster cluster) {
         this.cluster = cluster;
@@ -50,10 +56,22 @@ final class Housekeeping implements AutoCloseable {
             while (true) {
                 Thread.sleep(INTERVAL);
                 cluster.all().forEach(NodeProcess::rotateLog);
+                renewCertificates(Instant.now());
                 waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
             }
         } catch (InterruptedException _) {
             // close() interrupted this thread.
+        }
+    }
+
+    private void renewCertificates(Instant now) {
+        if (now.isAfter(nextRenewal)) {
+            nextRenewal = now.plus(RENEWAL_INTERVAL);
+            try {
+                new ClusterSecrets(cluster.layout().access()).renew(now);
+            } catch (IOException _) {
+                // The certificates are valid for months yet, and the next attempt is in an hour.
+            }
         }
     }
 

@@ -54,7 +54,7 @@ public final class KnownCluster {
 
     /** How much of a cluster to delete. */
     public enum Extent {
-        /** Keys, member identities and logs. The member count and ports are preserved, unless their file is corrupt. */
+        /** Keys, member identities and logs. The member count, ports and secrets are preserved, unless their file is corrupt. */
         DATA,
         /** The whole directory, so that the cluster no longer exists. */
         EVERYTHING
@@ -253,7 +253,7 @@ public final class KnownCluster {
             return;
         }
         Set<Path> preserved = switch (extent) {
-            case DATA -> isReadable() ? files.recordFiles() : Set.of();
+            case DATA -> isReadable() ? files.configuration() : Set.of();
             case EVERYTHING -> Set.of();
         };
         try (FileChannel own = ClusterOpening.lock(files)) {
@@ -304,9 +304,13 @@ public final class KnownCluster {
 
     /** Returns the members' client endpoints, or the default endpoints if the cluster does not exist yet. */
     public List<Endpoint> endpoints() {
-        List<MemberPorts> known = ports();
-        return (known.isEmpty() ? ClusterSpec.defaultPorts().values() : known)
-                .stream().map(MemberPorts::endpoint).toList();
+        try {
+            return readStatus().layout().endpoints();
+        } catch (ClusterException _) {
+            return ClusterSpec.defaultPorts().values().stream()
+                    .map(MemberPorts::endpoint)
+                    .toList();
+        }
     }
 
     /** Returns the total size of the cluster's files. Files created or deleted during the scan may be missed. */

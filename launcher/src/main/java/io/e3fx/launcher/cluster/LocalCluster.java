@@ -1,10 +1,12 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -82,9 +84,10 @@ public final class LocalCluster implements AutoCloseable {
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
-        // Bind the port first: it is the only step that can fail, and nothing needs to be closed yet.
+        ClientOptions options = layout.access().guestOptions().withLimits(HEALTH_LIMITS);
+        // Bind the port now: it is the last step that can fail, and nothing needs to be closed yet.
         this.ownerPort = new OwnerPort(opening.files(), handler);
-        this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
+        this.client = new V2Client(layout.endpoints(), options);
         this.table = new ProcessTableFile(opening.files());
         this.housekeeping = new Housekeeping(this);
         for (MemberLayout member : layout.members()) {
@@ -176,7 +179,7 @@ public final class LocalCluster implements AutoCloseable {
      * Waits until every member is ready or has failed. If too few are running for a quorum, waits only until they
      * respond. {@link #quorum} and {@link #status} report the result.
      *
-     * <p>Then completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
+     * <p>Then enables auth if that is pending, completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
      * if that fails.
      *
      * @param gracePeriod how long to wait for the remaining members once one is ready; until then there is no timeout
@@ -198,6 +201,9 @@ public final class LocalCluster implements AutoCloseable {
             if (!reasons.isEmpty()) {
                 throw new ClusterException(String.join("\n", reasons));
             }
+        }
+        if (new ClusterSecrets(layout.access()).isAuthPending()) {
+            AuthSetup.run(this);
         }
         dropInitialSnapshot();
         changes.finishAll();
@@ -429,8 +435,8 @@ public final class LocalCluster implements AutoCloseable {
         layout = changed;
     }
 
-    /** Returns the client for health checks, which has short timeouts. */
-    V2Client client() {
+    /** Returns the client for health checks, which has short timeouts. The caller must not close it. */
+    public V2Client client() {
         return client;
     }
 

@@ -66,7 +66,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** A client that may change the membership while auth is enabled; the caller closes it. */
     V2Client membershipClient() throws IOException {
-        return V2Client.withAdminToken(member.endpoint(), token());
+        return V2Client.withAdminToken(
+                member.endpoint(), token(), member.access().guestOptions());
     }
 
     /** The injected faults; empty if the member does not respond. */
@@ -139,7 +140,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Opens a client that is valid until the member restarts. The caller must close it. */
     public AdminClient client() throws IOException {
-        return new AdminClient(member.endpoint(), token(), limits);
+        return new AdminClient(
+                member.endpoint(), token(), member.access().guestOptions().withLimits(limits));
     }
 
     private String token() throws IOException {

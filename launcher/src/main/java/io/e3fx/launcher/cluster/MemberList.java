@@ -78,13 +78,14 @@ record MemberList(List<MemberLayout> serving) {
 
     /** The ID of the member with this peer URL; absent when there is none. */
     Optional<String> id(URI peerUrl) throws ClusterException, InterruptedException {
-        try (V2Client client =
-                new V2Client(serving.stream().map(MemberLayout::endpoint).toList())) {
+        try (V2Client client = new V2Client(
+                serving.stream().map(MemberLayout::endpoint).toList(),
+                serving.getFirst().access().guestOptions())) {
             return client.members().value().stream()
                     .filter(member -> member.peerUrls().contains(peerUrl))
                     .map(Member::id)
                     .findFirst();
-        } catch (EtcdException e) {
+        } catch (EtcdException | IOException e) {
             throw new ClusterException("cannot list the members: " + e.getMessage(), e);
         }
     }

@@ -4,6 +4,7 @@ import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.nio.file.Files;
@@ -85,6 +86,10 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
             flags.add("--auto-compaction-near-quota");
         }
         flags.addAll(List.of("--max-snapshots", RETAINED_SNAPSHOTS));
+        if (cluster.settings().security().tls()) {
+            flags.addAll(tlsFlags("--", "member", cluster.access()));
+            flags.addAll(tlsFlags("--peer-", "peer", cluster.access()));
+        }
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
         if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
@@ -92,6 +97,14 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         }
         return new NodeCommand(
                 runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
+    }
+
+    private static List<String> tlsFlags(String prefix, String name, LocalAccess access) {
+        return List.of(
+                prefix + "cert-file=" + access.certificate(name),
+                prefix + "key-file=" + access.key(name),
+                prefix + "trusted-ca-file=" + access.certificate("ca"),
+                prefix + "client-cert-auth");
     }
 
     private static List<String> heapOptions(Optional<MemberMemory> memory) {

@@ -2,7 +2,6 @@ package io.e3fx.launcher.experiment;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
@@ -36,6 +35,9 @@ final class Probes implements AutoCloseable {
     private final ClusterLayout layout;
     private final ClientLimits limits;
     private final Map<String, AdminClient> admins = new HashMap<>();
+
+    /** Kept open, because logging in again would need a quorum. */
+    private final Map<String, V3Client> readers = new HashMap<>();
 
     Probes(ClusterLayout layout, Duration timeout) {
         this.layout = layout;
@@ -96,16 +98,25 @@ final class Probes implements AutoCloseable {
                 .setCountOnly(true)
                 .setSerializable(operation == Operation.SERIALIZABLE_READ)
                 .build();
-        try (V3Client client = new V3Client(
-                List.of(layout.member(member).endpoint()),
-                ClientOptions.defaults().withLimits(limits))) {
-            var _ = client.calls().call(V3Method.RANGE, range);
+        try {
+            var _ = reader(member).calls().call(V3Method.RANGE, range);
             return Optional.of(true);
         } catch (RejectedException e) {
-            return e.is(Reason.PERMISSION_DENIED) ? Optional.empty() : Optional.of(false);
-        } catch (EtcdException _) {
+            return e.is(Reason.PERMISSION_DENIED) || e.mayNeedLogin() ? Optional.empty() : Optional.of(false);
+        } catch (EtcdException | IOException _) {
             return Optional.of(false);
         }
+    }
+
+    private V3Client reader(String member) throws IOException {
+        V3Client reader = readers.get(member);
+        if (reader == null) {
+            reader = new V3Client(
+                    List.of(layout.member(member).endpoint()),
+                    layout.access().options().withLimits(limits));
+            readers.put(member, reader);
+        }
+        return reader;
     }
 
     private AdminClient admin(String member) throws IOException {
@@ -125,5 +136,6 @@ final class Probes implements AutoCloseable {
     @Override
     public void close() {
         admins.values().forEach(AdminClient::close);
+        readers.values().forEach(V3Client::close);
     }
 }

@@ -157,11 +157,14 @@ final class Procedure implements AutoCloseable {
     }
 
     /**
-     * Whether reads work without a login. Call this before injecting the fault, so that a permission error cannot be
+     * Logs in if the cluster has a stored password, and returns whether reads work. Call this before injecting the fault, so that a permission error cannot be
      * mistaken for an outage.
      */
     private boolean canRead() throws InterruptedException {
-        return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
+        return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent()
+                && quickProbes
+                        .request(before.leader(), Operation.SERIALIZABLE_READ)
+                        .isPresent();
     }
 
     private void observeMinority(String member, boolean canRead) throws CancelledException, InterruptedException {

@@ -3,7 +3,7 @@ package io.e3fx.client.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.MemberFault.Direction;
@@ -80,6 +80,6 @@ class AdminClientTest {
     }
 
     private static AdminClient admin(FakeMember member) {
-        return new AdminClient(member.endpoint(), "secret", ClientLimits.defaults());
+        return new AdminClient(member.endpoint(), "secret", ClientOptions.defaults());
     }
 }

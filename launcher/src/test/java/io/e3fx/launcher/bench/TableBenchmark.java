@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
@@ -97,7 +98,7 @@ class TableBenchmark {
                         StartedMembers.start(program, folder.resolve(program + "-new-" + round))) {
                     HttpConnection.awaitWrite(members.endpoints().getFirst());
                     awaitAll(members);
-                    Endpoint leader = MeasuredCluster.find(ApiVersion.V3, members.endpoints())
+                    Endpoint leader = MeasuredCluster.find(ApiVersion.V3, members.endpoints(), ClientOptions.defaults())
                             .leader();
                     try (Generator generator = MeasuredV3.gatewayPuts(leader, 1000)) {
                         (program == Program.E3FX ? ours : etcd).add(generator.sendAll());
@@ -128,11 +129,11 @@ class TableBenchmark {
 
     private static void measure(ApiVersion api, List<Row> rows) throws Exception {
         try (Pair pair = Pair.start(api.name())) {
-            MeasuredCluster ours = MeasuredCluster.find(api, pair.ours.endpoints());
-            MeasuredCluster etcd = MeasuredCluster.find(api, pair.etcd.endpoints());
+            MeasuredCluster ours = MeasuredCluster.find(api, pair.ours.endpoints(), ClientOptions.defaults());
+            MeasuredCluster etcd = MeasuredCluster.find(api, pair.etcd.endpoints(), ClientOptions.defaults());
             for (Row row : rows) {
                 // Warm up with a separate instance, so that the measured run grants its own leases.
-                MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints());
+                MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints(), ClientOptions.defaults());
                 try (Generator load = warming.prepare(row.load, row.connections)) {
                     var _ = load.send(WARM_UP);
                 }
@@ -153,7 +154,8 @@ class TableBenchmark {
             for (Program program : Program.values()) {
                 StartedMembers members = program == Program.E3FX ? pair.ours : pair.etcd;
                 Endpoint member = members.endpoints().getFirst();
-                try (Generator generator = MeasuredV3.calls(member, MeasuredV3.PUT, 64, MeasuredV3.puts(WRITES))) {
+                try (Generator generator =
+                        MeasuredV3.calls(member, BenchLogin.NONE, MeasuredV3.PUT, 64, MeasuredV3.puts(WRITES))) {
                     var _ = generator.sendAll();
                 }
                 for (long pid : members.pids()) {
@@ -178,7 +180,7 @@ class TableBenchmark {
     private static void awaitAll(StartedMembers members) throws Exception {
         for (Endpoint member : members.endpoints()) {
             await(member + " serves", TIMEOUT, () -> {
-                try (Generator read = MeasuredV3.reads(Load.QUORUM_GET, member, 1)) {
+                try (Generator read = MeasuredV3.reads(Load.QUORUM_GET, member, BenchLogin.NONE, 1)) {
                     var _ = read.sendAll();
                     return true;
                 } catch (IOException _) {

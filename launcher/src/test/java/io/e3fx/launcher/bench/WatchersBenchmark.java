@@ -1,6 +1,7 @@
 package io.e3fx.launcher.bench;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
@@ -48,7 +49,8 @@ class WatchersBenchmark {
     private void measure(Program program) throws Exception {
         try (StartedMembers members = StartedMembers.start(program, folder.resolve(program.name()))) {
             HttpConnection.awaitWrite(members.endpoints().getFirst());
-            MeasuredCluster cluster = MeasuredCluster.find(ApiVersion.V2, members.endpoints());
+            MeasuredCluster cluster =
+                    MeasuredCluster.find(ApiVersion.V2, members.endpoints(), ClientOptions.defaults());
             Endpoint member = cluster.leader();
             long pid = members.pids().get(members.endpoints().indexOf(member));
             Generator load = cluster.prepare(Load.PUT, CONNECTIONS);

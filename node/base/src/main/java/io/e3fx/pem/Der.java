@@ -6,7 +6,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /** DER encoding, and conversion of PKCS #1 and SEC 1 keys to PKCS #8, the only form that Java reads. */
-public final class Der {
+final class Der {
     private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
     private static final int OBJECT_ID = 0x06;
@@ -51,7 +51,7 @@ public final class Der {
     }
 
     /** Encodes a DER element. */
-    public static byte[] element(int tag, byte[] content) {
+    static byte[] element(int tag, byte[] content) {
         var head = new ByteArrayOutputStream();
         head.write(tag);
         if (content.length < 0x80) {
@@ -65,7 +65,7 @@ public final class Der {
         return concat(head.toByteArray(), content);
     }
 
-    public static byte[] concat(byte[]... parts) {
+    static byte[] concat(byte[]... parts) {
         var all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);

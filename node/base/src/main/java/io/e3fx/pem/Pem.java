@@ -1,5 +1,6 @@
 package io.e3fx.pem;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.files.FileText;
 import io.e3fx.files.UserFile;
 import java.io.ByteArrayInputStream;
@@ -28,7 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.BadPaddingException;
 
-/** Reads certificates and keys in PEM (RFC 7468). Error messages match etcd's where etcd reports the same error. */
+/** Reads and writes certificates and keys in PEM (RFC 7468). Error messages match etcd's where etcd reports the same error. */
 public final class Pem {
     /** The maximum file size, far larger than any CA bundle. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
@@ -199,6 +200,21 @@ public final class Pem {
         }
         return decoded(factory -> factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8)))
                 .orElseThrow(() -> invalid(path, "tls: failed to parse private key"));
+    }
+
+    /** Atomically writes a file that only its owner can read. */
+    public static void writeKey(Path file, PrivateKey key) throws IOException {
+        write(file, KEY, key.getEncoded());
+    }
+
+    /** Atomically writes a file that only its owner can read. */
+    public static void writeCertificate(Path file, byte[] der) throws IOException {
+        write(file, CERTIFICATE, der);
+    }
+
+    private static void write(Path file, String label, byte[] content) throws IOException {
+        String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+        AtomicFile.writeSecret(file, "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n");
     }
 
     /** Reads a file of at most {@link #MAX_BYTES}. */

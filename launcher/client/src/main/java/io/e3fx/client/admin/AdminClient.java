@@ -1,6 +1,5 @@
 package io.e3fx.client.admin;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OutcomeUnknownException;
@@ -13,6 +12,7 @@ import io.e3fx.client.http.Transport;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class AdminClient implements AutoCloseable {
      * @param member the member's client URL
      * @param token the content of the member's {@code admin-token} file, which changes with each start
      */
-    public AdminClient(Endpoint member, String token, ClientLimits limits) {
-        this(member, new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token)));
+    public AdminClient(Endpoint member, String token, ClientOptions options) {
+        this(member, new Transport(options, Optional.of("Bearer " + token)));
     }
 
     /** Creates a client that authenticates with the user and password in {@code options}. */
@@ -88,6 +88,14 @@ public final class AdminClient implements AutoCloseable {
                 raft.object("log").number("appliedIndex"),
                 raft.texts("voters"),
                 raft.texts("learners"));
+    }
+
+    /** Sets root's password and closes both keyspaces to guests. Requires the admin token; safe to repeat. */
+    public void enableAuth(String rootPassword) throws EtcdException, InterruptedException {
+        var _ = failover.execute(
+                Request.of(Request.Method.PUT, PATH + "root")
+                        .json(JsonStyle.PLAIN.write(JsonObject.EMPTY.with("password", rootPassword))),
+                Response::text);
     }
 
     /** If auth is enabled for only one keyspace, returns the name of the other: {@code v2} or {@code v3}. */

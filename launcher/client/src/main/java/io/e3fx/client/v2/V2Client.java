@@ -69,8 +69,8 @@ public final class V2Client implements ClusterClient {
      * Creates a client that authenticates to one e3fx member with that member's admin token. The token permits
      * membership changes while auth is enabled.
      */
-    public static V2Client withAdminToken(Endpoint member, String token) {
-        Transport transport = new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
+    public static V2Client withAdminToken(Endpoint member, String token, ClientOptions options) {
+        Transport transport = new Transport(options, Optional.of("Bearer " + token));
         return new V2Client(List.of(member), transport, true);
     }
 

@@ -67,6 +67,10 @@ final class ClusterOptions {
         }
     }
 
+    boolean auth() {
+        return auth;
+    }
+
     Optional<MemberMemory> memory() {
         return memory;
     }

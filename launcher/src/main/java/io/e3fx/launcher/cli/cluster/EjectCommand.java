@@ -9,11 +9,14 @@ import io.e3fx.launcher.cli.eject.Ejection;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +75,18 @@ public final class EjectCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException {
+    public Integer call() throws CommandFailure, ClusterException, IOException {
         KnownCluster known = context.existing(cluster.name());
         ClusterStatus status = known.readStatus();
+        ClusterSecrets secrets = new ClusterSecrets(status.layout().access());
+        if (secrets.isAuthPending()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "auth is not enabled yet: run '" + ClusterName.commandLine("up", known.name()) + "' first");
+        }
+        if (status.ownership() != ClusterStatus.Ownership.OWNED) {
+            secrets.renew(Instant.now());
+        }
         NodeRuntime runtime = NodeRuntime.find();
         List<MemberLayout> wanted = MemberNames.allOr(status, members).stream()
                 .map(ClusterStatus.ObservedMember::member)

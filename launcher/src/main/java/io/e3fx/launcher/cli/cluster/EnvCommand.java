@@ -8,15 +8,22 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.Security;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,6 +50,9 @@ public final class EnvCommand implements Callable<Integer> {
 
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
+
+    /** Lists the TLS and login variables that were exported, so that they can be told from the user's own. */
+    private static final String EXPORTED = "E3FX_EXPORTED";
 
     private enum Shell {
         SH,
@@ -74,13 +84,14 @@ public final class EnvCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException {
+    public Integer call() throws CommandFailure, ClusterException, IOException {
         if (api != 2 && api != 3) {
             throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
         }
         Shell language = shell.orElseGet(this::detectShell);
         if (unset) {
-            VARIABLES.forEach(name -> context.console().out().println(unset(language, name)));
+            Stream.concat(VARIABLES.stream(), stale(context.environment(), Security.NONE))
+                    .forEach(name -> context.console().out().println(unset(language, name)));
             return ExitCode.OK;
         }
         KnownCluster known = context.existing(cluster.name());
@@ -88,20 +99,42 @@ public final class EnvCommand implements Callable<Integer> {
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
+        if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
+            // There is no owner to do it.
+            new ClusterSecrets(status.layout().access()).renew(Instant.now());
+        }
+        stale(context.environment(), status.layout().settings().security())
+                .forEach(name -> context.console().out().println(unset(language, name)));
         variables(known.name(), api, status.layout())
                 .forEach((name, value) -> context.console().out().println(set(language, name, value)));
         return ExitCode.OK;
     }
 
     /** Returns the environment variables that point clients at the cluster. */
-    static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) {
+    static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) throws IOException {
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
         values.put(VARIABLES.get(1), Integer.toString(api));
         values.put(
                 VARIABLES.get(2),
                 layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+        // etcdctl 3.6 has only v3, whatever ETCDCTL_API says.
+        Map<String, String> access = new LinkedHashMap<>(layout.access().variables(3));
+        access.putAll(layout.access().variables(api));
+        if (!access.isEmpty()) {
+            values.putAll(access);
+            values.put(EXPORTED, String.join(",", access.keySet()));
+        }
         return values;
+    }
+
+    /** Returns the variables to unset first: those of another local cluster, and a password that would override root's. */
+    static Stream<String> stale(Map<String, String> environment, Security next) {
+        Stream<String> exported = Arrays.stream(
+                        environment.getOrDefault(EXPORTED, "").split(","))
+                .filter(name -> name.matches("ETCDCTL_\\w+"));
+        return Stream.concat(exported, next.auth() ? Stream.of(EXPORTED, "ETCDCTL_PASSWORD") : Stream.of(EXPORTED))
+                .filter(environment::containsKey);
     }
 
     private Shell detectShell() {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.admin.MemberFaults;
@@ -14,6 +15,8 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,9 +41,18 @@ record MemberReport(
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
     /** Polls the running members concurrently; the result is in the order of the members. */
-    static List<MemberReport> of(ClusterStatus cluster) throws InterruptedException {
-        try (V2Client client = new V2Client(cluster.layout().endpoints(), LIMITS)) {
+    static List<MemberReport> of(ClusterStatus cluster) throws ClusterException, InterruptedException {
+        try (V2Client client =
+                new V2Client(cluster.layout().endpoints(), options(cluster).withLimits(LIMITS))) {
             return FanOut.poll(Scheduler.SYSTEM, cluster.members(), seen -> of(seen, client));
+        }
+    }
+
+    private static ClientOptions options(ClusterStatus cluster) throws ClusterException {
+        try {
+            return cluster.isRunning() ? cluster.layout().access().options() : ClientOptions.defaults();
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
     }
 

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "The command's environment has ETCDCTL_ENDPOINTS and ETCDCTL_API=3. It also has"
+            "The command's environment has ETCDCTL_ENDPOINTS, ETCDCTL_API=3, and the variables for --tls and --auth. It also has"
                     + " E3FX_HOME and E3FX_CLUSTER, so that commands such as 'e3fx kill etcd2' act on this cluster.",
             "",
             "Examples:",
@@ -133,8 +133,9 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure {
+    private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
+        EnvCommand.stale(context.environment(), layout.settings().security()).forEach(builder.environment()::remove);
         builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isProcessConsole()) {

@@ -5,10 +5,12 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -55,6 +57,7 @@ import picocli.CommandLine.Spec;
             "  e3fx up",
             "  e3fx up demo --members 5 --base-port 4001",
             "  e3fx up --detach --memory 8g",
+            "  e3fx up secure --tls --auth",
             "  e3fx up --fresh --yes",
             "  e3fx up copy --from monday.e3fx"
         })
@@ -193,8 +196,14 @@ public final class UpCommand implements Callable<Integer> {
         if (from.isPresent() && options.memory().isEmpty()) {
             opened.layout().settings().memory().ifPresent(report::memorySelected);
         }
+        // The user may have disabled auth or changed root's password since the cluster was created.
+        boolean restoresAuth =
+                options.auth() && !new ClusterSecrets(opened.layout().access()).isAuthPending();
         opened.start();
         opened.awaitReady(READY_TIMEOUT);
+        if (restoresAuth) {
+            AuthSetup.run(opened);
+        }
         if (detach) {
             opened.keepRunning();
             report.ready(opened, UpReport.OnExit.DETACHED);

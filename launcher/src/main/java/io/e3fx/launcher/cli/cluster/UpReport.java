@@ -4,6 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
@@ -17,9 +18,11 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The output of {@code e3fx up}: the startup progress, usage examples, and then one line per event. The progress is
@@ -160,14 +164,13 @@ public final class UpReport implements ClusterListener {
     synchronized void ready(LocalCluster cluster, OnExit onExit) {
         List<MemberLayout> members = cluster.layout().members();
         Table table = new Table("Member", "Client", "Peer", "State");
-        try (V2Client client = new V2Client(cluster.layout().endpoints())) {
-            for (MemberLayout member : members) {
-                table.row(List.of(
-                        Cell.of(member.name()),
-                        Cell.of(Integer.toString(member.ports().clientPort())),
-                        Cell.of(Integer.toString(member.ports().peerPort())),
-                        Cell.of(state(member.name(), cluster.status(member.name()), client.via(member.endpoint())))));
-            }
+        V2Client client = cluster.client();
+        for (MemberLayout member : members) {
+            table.row(List.of(
+                    Cell.of(member.name()),
+                    Cell.of(Integer.toString(member.ports().clientPort())),
+                    Cell.of(Integer.toString(member.ports().peerPort())),
+                    Cell.of(state(member.name(), cluster.status(member.name()), client.via(member.endpoint())))));
         }
         List<String> lines = new ArrayList<>();
         lines.add("");
@@ -189,7 +192,11 @@ public final class UpReport implements ClusterListener {
         quorum = cluster::quorum;
         if (quorum.get().hasMajority()) {
             lines.add("Try:");
-            lines.addAll(examples(cluster.endpoints()));
+            LocalAccess access = cluster.layout().access();
+            lines.addAll(
+                    access.security().equals(Security.NONE)
+                            ? examples(cluster.endpoints())
+                            : examples(cluster.endpoints().getFirst(), access));
         } else {
             lines.add(quorum.get().message());
         }
@@ -284,16 +291,29 @@ public final class UpReport implements ClusterListener {
         String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
         return List.of(
                 "  ETCDCTL_API=3 etcdctl" + where + " put foo \"Hello foo\"",
-                "  curl "
-                        + first
-                        + "/v3/kv/put -d '{\"key\":\""
-                        + base64("foo")
-                        + "\",\"value\":\""
-                        + base64("Hello foo")
-                        + "\"}'",
+                "  curl " + first + v3Put(),
                 "  curl -L " + first + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
                 "  curl -L " + endpoints.get(1 % endpoints.size()) + "/v2/keys/foo",
                 "  curl -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
+    }
+
+    /** Returns example commands for a protected cluster. None contains the password. */
+    private static List<String> examples(Endpoint member, LocalAccess access) {
+        String env =
+                ClusterName.commandLine("env", String.valueOf(access.folder().getFileName()));
+        String curl = access.curlOptions().stream()
+                .map(Quoting::sh)
+                .collect(Collectors.joining(" ", "  curl ", " " + member));
+        return List.of(
+                "  eval \"$(" + env + " --api 3)\"",
+                "  etcdctl put foo \"Hello foo\"",
+                curl + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
+                // The v3 gateway would need a second request, for a token.
+                access.security().auth() ? "The password of root is in " + access.passwordFile() : curl + v3Put());
+    }
+
+    private static String v3Put() {
+        return "/v3/kv/put -d '{\"key\":\"" + base64("foo") + "\",\"value\":\"" + base64("Hello foo") + "\"}'";
     }
 
     private static String base64(String text) {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
@@ -128,6 +129,8 @@ public final class BenchCommand implements Callable<Integer> {
         this.context = context;
     }
 
+    private record Target(List<Endpoint> members, ClientOptions options) {}
+
     /** One row of the report, with a result for each cluster. */
     private record Measured(Load load, int connections, List<BenchResult> clusters) {
 
@@ -142,13 +145,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = wanted();
-        List<List<Endpoint>> targets = new ArrayList<>(List.of(first()));
+        List<Target> targets = new ArrayList<>(List.of(first()));
         compared.ifPresent(urls -> targets.add(parsed("--compare", urls)));
-        for (List<Endpoint> each : targets) {
-            confirm(each);
+        for (Target each : targets) {
+            confirm(each.members());
         }
         List<MeasuredCluster> clusters = new ArrayList<>();
-        for (List<Endpoint> each : targets) {
+        for (Target each : targets) {
             clusters.add(find(each));
         }
         List<Measured> plan = plan(clusters);
@@ -190,15 +193,15 @@ public final class BenchCommand implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    private List<Endpoint> parsed(String option, String urls) {
+    private Target parsed(String option, String urls) {
         try {
-            return Endpoint.parseList(urls);
+            return new Target(Endpoint.parseList(urls), ClientOptions.defaults());
         } catch (IllegalArgumentException e) {
             throw usageError(option + ": " + e.getMessage());
         }
     }
 
-    private List<Endpoint> first() throws CommandFailure, ClusterException {
+    private Target first() throws CommandFailure, ClusterException, IOException {
         if (endpoints.isPresent()) {
             if (cluster.name().isPresent()) {
                 throw usageError("specify either a local cluster or --endpoints, not both");
@@ -210,7 +213,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        return status.layout().endpoints();
+        return new Target(status.layout().endpoints(), status.layout().access().options());
     }
 
     /** Prompts before putting load on a remote cluster, which may be in production use. */
@@ -237,9 +240,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private MeasuredCluster find(List<Endpoint> members) throws CommandFailure, IOException, InterruptedException {
+    private MeasuredCluster find(Target target) throws CommandFailure, IOException, InterruptedException {
         try {
-            return MeasuredCluster.find(api(), members);
+            return MeasuredCluster.find(api(), target.members(), target.options());
         } catch (EtcdException e) {
             throw new CommandFailure(ExitCode.FAILED, FailureText.of(e));
         }

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  * <li>{@code owner}: the PID of the owner process, and the client URLs
  * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
+ * <li>{@code secrets}, {@code auth-enabled}: see {@link ClusterSecrets}
  * <li>{@code lock}: locked by the process that owns the cluster
  * </ul>
  */
@@ -83,9 +85,9 @@ public final class ClusterFiles {
         return Files.exists(state) || Files.exists(copy);
     }
 
-    /** Returns the paths of both copies of the cluster record. */
-    public Set<Path> recordFiles() {
-        return Set.of(state, copy);
+    /** Returns what outlives the data: both copies of the cluster record, and the secrets. */
+    public Set<Path> configuration() {
+        return Set.of(state, copy, folder.resolve(LocalAccess.SECRETS));
     }
 
     /**

@@ -6,6 +6,10 @@ import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,23 +18,37 @@ import java.util.Optional;
  * @param folder the cluster's directory
  */
 public record LocalAccess(Path folder, Security security) {
-    public static final String ROOT = "root";
+    public static final String SECRETS = "secrets";
+
+    private static final String ROOT = "root";
 
     /** Returns the private directory of the certificates, their keys and the root password. */
     public Path secrets() {
-        return folder.resolve("secrets");
+        return folder.resolve(SECRETS);
     }
 
     public Path passwordFile() {
         return secrets().resolve("root-password");
     }
 
+    /** Returns the file with root's login for curl, which keeps the password out of curl's arguments. */
+    public Path curlConfig() {
+        return secrets().resolve("curlrc");
+    }
+
+    /** Returns the certificate of {@code ca}, {@code member}, {@code peer} or {@code client}. */
+    public Path certificate(String name) {
+        return secrets().resolve(name + ".crt");
+    }
+
+    public Path key(String name) {
+        return secrets().resolve(name + ".key");
+    }
+
     public TlsFiles tlsFiles() {
         return security.tls()
                 ? new TlsFiles(
-                        Optional.of(secrets().resolve("ca.crt")),
-                        Optional.of(secrets().resolve("client.crt")),
-                        Optional.of(secrets().resolve("client.key")))
+                        Optional.of(certificate("ca")), Optional.of(certificate("client")), Optional.of(key("client")))
                 : TlsFiles.none();
     }
 
@@ -40,6 +58,40 @@ public record LocalAccess(Path folder, Security security) {
                 ? Optional.of(
                         new Credentials(ROOT, Files.readString(passwordFile()).strip()))
                 : Optional.empty();
+    }
+
+    /** Reads root's credentials as {@code USER:PASSWORD}. */
+    public Optional<String> login() throws IOException {
+        return credentials().map(root -> root.user() + ":" + root.password());
+    }
+
+    /** Returns the TLS and login variables of etcdctl, whose names depend on the API version, 2 or 3. */
+    public Map<String, String> variables(int api) throws IOException {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (security.tls()) {
+            values.put(
+                    api == 2 ? "ETCDCTL_CA_FILE" : "ETCDCTL_CACERT",
+                    certificate("ca").toString());
+            values.put(
+                    api == 2 ? "ETCDCTL_CERT_FILE" : "ETCDCTL_CERT",
+                    certificate("client").toString());
+            values.put(
+                    api == 2 ? "ETCDCTL_KEY_FILE" : "ETCDCTL_KEY", key("client").toString());
+        }
+        login().ifPresent(login -> values.put(api == 2 ? "ETCDCTL_USERNAME" : "ETCDCTL_USER", login));
+        return values;
+    }
+
+    public List<String> curlOptions() {
+        List<Object> options = new ArrayList<>();
+        if (security.tls()) {
+            options.addAll(
+                    List.of("--cacert", certificate("ca"), "--cert", certificate("client"), "--key", key("client")));
+        }
+        if (security.auth()) {
+            options.addAll(List.of("--config", curlConfig()));
+        }
+        return options.stream().map(Object::toString).toList();
     }
 
     /** Returns the options of a client that may do everything. */

@@ -9,7 +9,7 @@ package io.e3fx.launcher.cluster.spec;
 public record Security(boolean tls, boolean auth) {
     public static final Security NONE = new Security(false, false);
 
-    Security plus(Security other) {
+    public Security plus(Security other) {
         return new Security(tls || other.tls, auth || other.auth);
     }
 

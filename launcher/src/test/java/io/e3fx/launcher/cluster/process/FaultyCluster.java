@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.files.Folders;
@@ -107,7 +108,8 @@ public final class FaultyCluster implements AutoCloseable {
         ClusterNode member = member(slot);
         String token = Files.readString(cluster.dataDir(member).resolve("member/admin-token"));
         ClientLimits limits = ClientLimits.defaults().withTimeouts(TIMEOUT, TIMEOUT);
-        try (AdminClient admin = new AdminClient(member.endpoint(), token.strip(), limits)) {
+        try (AdminClient admin = new AdminClient(
+                member.endpoint(), token.strip(), ClientOptions.defaults().withLimits(limits))) {
             admin.inject(new Effect.Drop(), Duration.ofHours(1));
             concurrently.run();
             admin.heal();

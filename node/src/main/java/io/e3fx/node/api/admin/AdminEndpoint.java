@@ -46,6 +46,7 @@ public final class AdminEndpoint implements Api {
     private final ServedMember member;
     private final AdminFaults faults;
     private final AdminGuard guard;
+    private final RootSetup root;
 
     /**
      * Creates the admin endpoint of {@code member}.
@@ -56,6 +57,7 @@ public final class AdminEndpoint implements Api {
         this.member = member;
         this.faults = new AdminFaults(faults);
         this.guard = guard;
+        this.root = new RootSetup(member);
     }
 
     @Override
@@ -82,6 +84,7 @@ public final class AdminEndpoint implements Api {
         switch (exchange.target().path().substring(PREFIX.length())) {
             case "/raft" -> exchange.only("GET", this::details);
             case "/auth" -> exchange.only("GET", this::auth);
+            case "/root" -> guard.requireToken(exchange, () -> exchange.only("PUT", root::handle));
             case "/quota" -> exchange.only("GET", this::quota);
             case "/clients" -> exchange.only("GET", this::clients);
             case "/leader" -> exchange.only("POST", this::makeLeader);
@@ -165,7 +168,7 @@ public final class AdminEndpoint implements Api {
                 failure -> respondFailure(exchange, failure));
     }
 
-    private static void respondFailure(ServerExchange exchange, Throwable failure) {
+    static void respondFailure(ServerExchange exchange, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
                 ? wrapped.getCause()
                 : failure;

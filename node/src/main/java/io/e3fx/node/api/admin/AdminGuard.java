@@ -42,4 +42,13 @@ public final class AdminGuard {
             users.require(exchange, granted);
         }
     }
+
+    /** Rejects root users too, so that the root user of one API cannot take over the other. */
+    void requireToken(ServerExchange exchange, Runnable granted) {
+        if (token.isPresentedBy(exchange)) {
+            granted.run();
+        } else {
+            exchange.respondMessage(403, "this request requires the admin token");
+        }
+    }
 }

@@ -1,0 +1,74 @@
+package io.e3fx.launcher.cluster;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.admin.AdminClient;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Enables auth with the stored root password. It is recorded last, so the next start repeats an interrupted setup. */
+public final class AuthSetup {
+    /** Allows for an election, and for the upgrade of a new cluster's data format. */
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private AuthSetup() {}
+
+    /** Returns once every ready member rejects guests. The cluster must have been created with auth. */
+    public static void run(LocalCluster cluster) throws ClusterException, InterruptedException {
+        LocalAccess access = cluster.layout().access();
+        long end = System.nanoTime() + DEADLINE.toNanos();
+        while (true) {
+            try {
+                enable(serving(cluster), access.credentials().orElseThrow().password());
+                AtomicFile.write(
+                        new ClusterSecrets(access).authMarker(), "Without this file, the next start enables auth.\n");
+                return;
+            } catch (IOException e) {
+                throw ClusterOpening.unusable(access.folder(), e);
+            } catch (EtcdException e) {
+                if (System.nanoTime() - end > 0
+                        || (e instanceof RejectedException rejected
+                                && rejected.error().httpStatus() != HttpURLConnection.HTTP_CONFLICT)) {
+                    throw new ClusterException("cannot enable auth: " + e.getMessage(), e);
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private static List<MemberLayout> serving(LocalCluster cluster) throws ClusterException {
+        List<MemberLayout> serving = cluster.all().stream()
+                .filter(NodeProcess::isServing)
+                .map(NodeProcess::member)
+                .toList();
+        if (serving.isEmpty() || !cluster.quorum().hasMajority()) {
+            List<String> lines = new ArrayList<>(List.of("cannot enable auth without a quorum"));
+            cluster.all().forEach(process -> process.notReadyReason().ifPresent(lines::add));
+            throw new ClusterException(String.join("\n", lines));
+        }
+        return serving;
+    }
+
+    private static void enable(List<MemberLayout> members, String password)
+            throws IOException, EtcdException, InterruptedException {
+        for (MemberLayout member : members) {
+            try (AdminClient admin = MemberAdmin.of(member).client()) {
+                if (member.equals(members.getFirst())) {
+                    admin.enableAuth(password);
+                } else {
+                    admin.barrier();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.e3fx.launcher.cluster.files;
+
+import io.e3fx.client.tls.Validity;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.pem.CertificateIssuer;
+import io.e3fx.pem.CertificateIssuer.Purpose;
+import io.e3fx.pem.Pem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Creates and renews the files that {@link LocalAccess} names. Immutable. */
+public record ClusterSecrets(LocalAccess access) {
+    private static final Purpose LOOPBACK = new Purpose.Server(List.of("localhost", "127.0.0.1", "::1"));
+    private static final int PASSWORD_BYTES = 16;
+
+    /** Members reload their certificates, and macOS rejects a server's that is valid for more than 825 days. */
+    private static final int MEMBER_YEARS = 2;
+
+    /** A running client does not reload its certificate or the CA's. */
+    private static final int CLIENT_YEARS = 10;
+
+    /** Creates what is missing, and renews the certificates. Only the cluster's owner may call this. */
+    public void prepare(Instant now) throws IOException {
+        renew(now);
+        if (!access.security().auth()) {
+            return;
+        }
+        if (!Files.exists(access.passwordFile())) {
+            byte[] random = new byte[PASSWORD_BYTES];
+            new SecureRandom().nextBytes(random);
+            Folders.createPrivate(access.secrets());
+            Files.deleteIfExists(authMarker());
+            AtomicFile.writeSecret(access.passwordFile(), HexFormat.of().formatHex(random) + "\n");
+        }
+        String login = access.login().orElseThrow().replaceAll("[\\\\\"]", "\\\\$0");
+        String config = "user = \"" + login + "\"\n";
+        if (!Files.exists(access.curlConfig())
+                || !Files.readString(access.curlConfig()).equals(config)) {
+            AtomicFile.writeSecret(access.curlConfig(), config);
+        }
+    }
+
+    /** Whether the cluster must have auth, but has not confirmed that it is enabled with the stored password. */
+    public boolean isAuthPending() {
+        return access.security().auth() && !Files.exists(authMarker());
+    }
+
+    /** Returns the file that records that auth was enabled. Unlike the secrets, it is deleted with the data. */
+    public Path authMarker() {
+        return access.folder().resolve("auth-enabled");
+    }
+
+    /**
+     * Issues each certificate that is unusable or past half of its lifetime. Keys are kept, so a renewal replaces one
+     * file atomically, and copies of the previous certificates stay valid until they expire.
+     */
+    public void renew(Instant now) throws IOException {
+        if (!access.security().tls()) {
+            return;
+        }
+        try {
+            Folders.createPrivate(access.secrets());
+            CertificateIssuer ca = new CertificateIssuer(subject("ca"), keys("ca"));
+            renew("ca", ca.keys(), new Purpose.Ca(), ca, now);
+            renew("member", keys("member"), LOOPBACK, ca, now);
+            renew("peer", keys("peer"), LOOPBACK, ca, now);
+            renew("client", keys("client"), new Purpose.Client(), ca, now);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot create the certificates in " + access.secrets() + ": " + e, e);
+        }
+    }
+
+    private void renew(String name, KeyPair keys, Purpose purpose, CertificateIssuer ca, Instant now)
+            throws IOException, GeneralSecurityException {
+        if (!isCurrent(name, ca.keys().getPublic(), now)) {
+            // The clock of a container or virtual machine may be behind.
+            OffsetDateTime start = now.atOffset(ZoneOffset.UTC).minusDays(1);
+            int years = purpose instanceof Purpose.Server ? MEMBER_YEARS : CLIENT_YEARS;
+            Pem.writeCertificate(
+                    access.certificate(name), ca.issue(subject(name), keys.getPublic(), purpose, start, years));
+        }
+    }
+
+    private boolean isCurrent(String name, PublicKey ca, Instant now) {
+        try {
+            X509Certificate certificate =
+                    Pem.certificates(access.certificate(name)).getFirst();
+            certificate.verify(ca);
+            Validity valid = Validity.of(certificate);
+            Duration age = Duration.between(valid.notBefore(), now);
+            return age.isPositive() && now.plus(age).isBefore(valid.notAfter());
+        } catch (IOException | GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    /** Creates keys only if a file is missing: a read error must not replace the CA that clients trust. */
+    private KeyPair keys(String name) throws IOException, GeneralSecurityException {
+        if (!Files.notExists(access.certificate(name)) && !Files.notExists(access.key(name))) {
+            return new KeyPair(Pem.publicKey(access.certificate(name)), Pem.privateKey(access.key(name)));
+        }
+        KeyPair keys = CertificateIssuer.newKeys();
+        Files.deleteIfExists(access.certificate(name));
+        Pem.writeKey(access.key(name), keys.getPrivate());
+        return keys;
+    }
+
+    private static String subject(String name) {
+        return "CN=" + name + ",O=e3fx";
+    }
+}

@@ -1,0 +1,136 @@
+package io.e3fx.node.api.admin;
+
+import io.e3fx.json.JsonObject;
+import io.e3fx.node.api.http.RequestBody;
+import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.v2.TextList;
+import io.e3fx.node.v2.V2AuthChange;
+import io.e3fx.node.v2.V2PasswordHash;
+import io.e3fx.node.v2.V2Permissions;
+import io.e3fx.node.v2.V2Role;
+import io.e3fx.node.v2.V2User;
+import io.e3fx.node.v3.Caller;
+import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.node.v3.V3PasswordHash;
+import io.e3fx.node.v3.V3User;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sets root's password, enables auth on both APIs, and leaves v2's guest role without permissions. Other users and
+ * roles are kept. The steps are not atomic, but repeating the request completes them. Thread-safe and non-blocking.
+ */
+final class RootSetup {
+    private static final String ROOT = "root";
+
+    private static final RequestBody.Bounds BODY = new RequestBody.Bounds(1 << 10, 1 << 16);
+
+    private final ServedMember member;
+    private final Bcrypt bcrypt;
+
+    RootSetup(ServedMember member) {
+        this.member = member;
+        this.bcrypt = new Bcrypt(1, 8, member.passwordThreads());
+    }
+
+    /** Handles a request whose body is {@code {"password":"..."}}. */
+    void handle(ServerExchange exchange) {
+        exchange.readBody(
+                BODY,
+                new RequestBody.Handlers(
+                        body -> setUp(exchange, password(body)),
+                        () -> exchange.respondMessage(413, "the body is too large"),
+                        () -> exchange.respondMessage(503, "too many requests are in flight")));
+    }
+
+    private static byte[] password(byte[] body) {
+        try {
+            return JsonObject.parse(new String(body, StandardCharsets.UTF_8))
+                    .text("password")
+                    .getBytes(StandardCharsets.UTF_8);
+        } catch (IOException | IllegalArgumentException _) {
+            return new byte[0];
+        }
+    }
+
+    private void setUp(ServerExchange exchange, byte[] password) {
+        if (password.length == 0) {
+            exchange.respondMessage(400, "the body must be a JSON object with a password");
+        } else if (state().format() == DataFormat.ONE) {
+            exchange.respondMessage(409, "the v3 store is not ready");
+        } else {
+            exchange.whenDone(
+                    bcrypt.hash(password, Bcrypt.DEFAULT_COST, hash -> hash).thenCompose(this::apply),
+                    isDone -> exchange.respondMessage(
+                            isDone ? 200 : 409, isDone ? "auth is enabled" : "the cluster rejected an auth change"),
+                    failure -> AdminEndpoint.respondFailure(exchange, failure));
+        }
+    }
+
+    /** A step that is already done is rejected, so only the resulting state tells whether the setup has succeeded. */
+    private CompletableFuture<Boolean> apply(String hash) {
+        CompletableFuture<?> steps = CompletableFuture.completedFuture(null);
+        for (V3AuthChange change : v3Changes(new V3PasswordHash(hash))) {
+            steps = steps.thenCompose(_ -> member.consensus()
+                    .propose(new Command.ChangeV3Auth(
+                            change, new Caller.Member(), member.clock().instant())));
+        }
+        for (V2AuthChange change : v2Changes(new V2PasswordHash(hash))) {
+            steps = steps.thenCompose(_ -> member.consensus()
+                    .propose(new Command.ChangeAuth(change, member.clock().instant())));
+        }
+        return steps.thenApply(_ -> isDone(state(), hash));
+    }
+
+    private List<V3AuthChange> v3Changes(V3PasswordHash hash) {
+        List<V3AuthChange> changes = new ArrayList<>();
+        if (state().v3Auth()
+                .user(ROOT)
+                .filter(root -> root.password().isEmpty())
+                .isPresent()) {
+            // A user created without a password cannot get one, and root can be deleted only while auth is disabled.
+            changes.addAll(List.of(new V3AuthChange.Disable(), new V3AuthChange.DeleteUser(ROOT)));
+        }
+        changes.addAll(List.of(
+                new V3AuthChange.AddUser(ROOT, Optional.of(hash)),
+                new V3AuthChange.ChangePassword(ROOT, hash),
+                new V3AuthChange.AddRole(ROOT),
+                new V3AuthChange.GrantRole(ROOT, ROOT),
+                new V3AuthChange.Enable()));
+        return changes;
+    }
+
+    private static List<V2AuthChange> v2Changes(V2PasswordHash hash) {
+        return List.of(
+                new V2AuthChange.PutUser(ROOT, Optional.of(hash), TextList.ABSENT),
+                new V2AuthChange.UpdateUser(ROOT, Optional.empty(), List.of(ROOT), List.of()),
+                // If the guest role is missing, enabling auth creates it with access to all keys.
+                new V2AuthChange.DeleteRole(V2Role.GUEST.name()),
+                new V2AuthChange.CreateRole(V2Role.GUEST.name(), V2Permissions.ABSENT),
+                new V2AuthChange.Enable());
+    }
+
+    private static boolean isDone(State state, String hash) {
+        var v2 = state.v2().auth();
+        var v3 = state.v3Auth();
+        return v2.isEnabled()
+                && v3.isEnabled()
+                && v2.role(V2Role.GUEST.name()).stream()
+                        .allMatch(guest -> guest.permissions().isEmpty())
+                && v2.user(ROOT).map(V2User::password).equals(Optional.of(new V2PasswordHash(hash)))
+                && v3.user(ROOT).flatMap(V3User::password).equals(Optional.of(new V3PasswordHash(hash)));
+    }
+
+    private State state() {
+        return member.consensus().applied().state();
+    }
+}

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>keyspace</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- A third-party v3 client. -->
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>

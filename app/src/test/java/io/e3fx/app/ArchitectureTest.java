@@ -64,7 +64,7 @@ class ArchitectureTest {
             local.experiments: cluster.timeline page ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
             page: copyas format keys.editor keys.tree session.. ui ui.value
-            session: format.kubernetes session.connection session.history session.maintenance session.members \
+            session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh
             session.activity:
             session.check: session.connection session.members ssh

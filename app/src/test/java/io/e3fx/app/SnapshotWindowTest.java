@@ -145,6 +145,11 @@ class SnapshotWindowTest extends KitWindow {
                         .getText())
                 .isEqualTo(data.toString());
         driver.expect("the warning", () -> driver.shows("Start anyway"));
+        driver.enter(
+                "#new-cluster-seed",
+                Files.writeString(home.resolve("seed.env"), "a").toString());
+        driver.click("Start anyway");
+        driver.expect("the error in the seed file", () -> driver.shows("Line 1: expected a key and a value."));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         closeDialog();
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.Queues;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
@@ -32,6 +31,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;

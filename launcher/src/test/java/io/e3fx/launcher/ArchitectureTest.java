@@ -25,8 +25,8 @@ class ArchitectureTest {
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.launcher", """
             bench:
             cli: bench cli.cluster cli.command cli.completion cli.diagnostics cli.etcdctl cli.etcdctl.v2 \
-                cli.etcdctl.v3 cli.members cli.terminal cluster..
-            cli.cluster: cli.command cli.eject cli.terminal cluster..
+                cli.etcdctl.v3 cli.members cli.terminal cli.transfer cluster..
+            cli.cluster: cli.command cli.eject cli.terminal cluster.. transfer
             cli.command: cli.terminal cluster..
             cli.completion: cli.eject
             cli.diagnostics: bench cli.command cli.terminal cluster.. experiment health usage
@@ -37,7 +37,8 @@ class ArchitectureTest {
             cli.etcdctl.v3: cli.etcdctl cli.terminal
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
-            cluster: cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
+            cli.transfer: cli.command cluster.. transfer
+            cluster: transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
             cluster.doctor: cluster cluster.ports cluster.process cluster.spec
             cluster.files: cluster.ports cluster.process cluster.spec
             cluster.logs: cluster.spec
@@ -47,6 +48,7 @@ class ArchitectureTest {
             cluster.spec:
             experiment: cluster..
             health: usage
+            transfer:
             usage:
             """);
 

@@ -42,7 +42,7 @@ public final class RequestsTool implements Tool {
         this.members = members;
         this.page = page;
         this.keys = keys;
-        this.sender = page.cluster().kubernetesGuard().guard(sender);
+        this.sender = sender.guardedBy(page.cluster().kubernetesGuard());
         requests = new RequestsViewModel(page.cluster()::memberName);
         page.cluster().onRequests(requests::accept);
     }

@@ -1,10 +1,10 @@
 package io.e3fx.app.format;
 
 import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.EncryptedValue;
 import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.app.format.kubernetes.Protobuf;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.tree.guard.EncryptedValue;
 import java.util.Optional;
 
 /** The detected encoding of a value. */

@@ -46,6 +46,7 @@ public final class NewClusterDialog extends RequestDialog {
     private final FlagsField flags;
     private List<String> validFlags = List.of();
     private final PathField from;
+    private final SeedField seed;
     private final Banner laterWrites = new Banner();
     private final Latest checking;
 
@@ -73,6 +74,8 @@ public final class NewClusterDialog extends RequestDialog {
         this.texts = texts;
         this.start = start;
         checking = new Latest(background);
+        seed = new SeedField(owner, background, texts);
+        onClosed(seed::discard);
         memory = new MemoryField(Optional.empty(), texts);
         flags = new FlagsField(List.of(), texts);
         Controls ids = new Controls(texts, "new-cluster");
@@ -105,7 +108,8 @@ public final class NewClusterDialog extends RequestDialog {
                 access,
                 flags,
                 field(texts.get("newCluster.from"), from),
-                laterWrites);
+                laterWrites,
+                seed);
         laterWrites.setId("new-cluster-later-writes");
         members.subscribe(size -> note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size))));
         from.typed().textProperty().subscribe(() -> {
@@ -182,8 +186,13 @@ public final class NewClusterDialog extends RequestDialog {
                     }));
             return;
         }
+        if (seed.needsReading()) {
+            seed.read(this::send, this::showError);
+            return;
+        }
+        ClusterSpec seeded = spec.withSeed(seed.take());
         close();
-        start.accept(cluster, typed.isEmpty() ? spec : spec.withMemberFlags(Optional.of(typed)));
+        start.accept(cluster, typed.isEmpty() ? seeded : seeded.withMemberFlags(Optional.of(typed)));
     }
 
     private Optional<String> problem(List<String> typed) throws InterruptedException {

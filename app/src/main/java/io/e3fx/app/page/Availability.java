@@ -1,7 +1,6 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.session.KeySource;
-import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
@@ -9,6 +8,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
-import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
@@ -13,6 +12,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.ExpiringKeys;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.BooleanBinding;

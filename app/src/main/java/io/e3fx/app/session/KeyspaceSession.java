@@ -19,6 +19,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;

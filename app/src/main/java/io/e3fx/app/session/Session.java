@@ -47,6 +47,7 @@ import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.transfer.TransferTexts;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 public final class Texts implements Messages {
 
     private final ResourceBundle bundle;
-    private final ResourceBundle findings;
+    private final List<ResourceBundle> bundles;
     private final List<String> suffixes;
 
     public Texts(ResourceBundle bundle) {
@@ -24,7 +25,10 @@ public final class Texts implements Messages {
 
     private Texts(ResourceBundle bundle, List<String> suffixes) {
         this.bundle = bundle;
-        this.findings = bundle(FindingText.BUNDLE, bundle.getLocale());
+        this.bundles = List.of(
+                bundle,
+                bundle(FindingText.BUNDLE, bundle.getLocale()),
+                bundle(TransferTexts.BUNDLE, bundle.getLocale()));
         this.suffixes = suffixes;
     }
 
@@ -56,14 +60,18 @@ public final class Texts implements Messages {
                 .filter(this::has)
                 .findFirst()
                 .orElse(name);
-        String pattern = (findings.containsKey(key) ? findings : bundle).getString(key);
+        String pattern = bundles.stream()
+                .filter(each -> each.containsKey(key))
+                .findFirst()
+                .orElse(bundle)
+                .getString(key);
         return arguments.length == 0
                 ? pattern
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
     boolean has(String name) {
-        return bundle.containsKey(name) || findings.containsKey(name);
+        return bundles.stream().anyMatch(each -> each.containsKey(name));
     }
 
     /** Joins the non-empty sentences with the language's sentence separator. */

@@ -3,7 +3,6 @@ package io.e3fx.app.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.KubernetesGuard.State;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.ApiVersion;
@@ -18,6 +17,8 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard.State;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.lang.reflect.Method;
@@ -114,7 +115,7 @@ class KubernetesGuardSamplingTest {
     @Test
     void rawRequestsAreBlockedOnlyIfTheyMayChangeKeys() throws Exception {
         put(Stream.of("/k/s"), OBJECT);
-        RawRequests sender = guard.guard((RawRequests) session);
+        RawRequests sender = ((RawRequests) session).guardedBy(guard);
         Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
 
         assertThatThrownBy(() -> sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
@@ -145,7 +146,7 @@ class KubernetesGuardSamplingTest {
      */
     @Test
     void guardedKeysForwardEveryMethodThatTheClusterImplements() {
-        assertThat(Stream.of(GuardedKeys.class.getMethods())
+        assertThat(Stream.of(keys.getClass().getMethods())
                         .filter(method -> !method.isDefault())
                         .map(Method::getName))
                 .containsAll(Stream.of(session.keys().getClass().getMethods())

@@ -36,7 +36,7 @@ class TextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"app/messages", "launcher/health/findings"})
+    @ValueSource(strings = {"app/messages", "launcher/health/findings", "launcher/transfer/transfer"})
     void chineseBundleHasSameKeysAndPlaceholders(String bundle) throws IOException {
         Properties english = read(bundle + ".properties");
         Properties chinese = read(bundle + "_zh_Hans.properties");

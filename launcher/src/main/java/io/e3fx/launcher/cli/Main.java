@@ -27,6 +27,8 @@ import io.e3fx.launcher.cli.members.LifecycleCommand;
 import io.e3fx.launcher.cli.members.MembershipCommands;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.ProcessArguments;
+import io.e3fx.launcher.cli.transfer.ExportCommand;
+import io.e3fx.launcher.cli.transfer.ImportCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.text.SimilarWord;
@@ -149,6 +151,8 @@ public final class Main {
         commands.put("wipe", () -> new MembershipCommands.Wipe(context));
         commands.put("reset", () -> new ResetCommand(context));
         commands.put("save", () -> new SaveCommand(context));
+        commands.put("import", () -> new ImportCommand(context));
+        commands.put("export", () -> new ExportCommand(context));
         commands.put("eject", () -> new EjectCommand(context));
         commands.put("env", () -> new EnvCommand(context));
         commands.put("bench", () -> new BenchCommand(context));

@@ -122,6 +122,9 @@ record ClusterOpening(
     private static ClusterOpening initialize(Path folder, ClusterFiles files, FileChannel lock, ClusterSpec spec)
             throws IOException, ClusterException, InterruptedException {
         Optional<ClusterRecord> stored = files.record();
+        if (stored.isPresent()) {
+            Seeding.requireFinished(files);
+        }
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
             requireCompatible(stored.get(), spec);
             ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
@@ -142,6 +145,7 @@ record ClusterOpening(
             PortPlan plan = PortPlan.bootstrapping(
                     wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
+            Seeding.begin(files, spec);
             Files.deleteIfExists(secrets(folder, cluster).authMarker());
             Files.deleteIfExists(files.initialSnapshot());
             if (spec.from().isPresent()) {
@@ -185,6 +189,10 @@ record ClusterOpening(
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"
                             + " cluster with --fresh, which deletes its data");
+        }
+        if (spec.seed().isPresent()) {
+            throw new ClusterException("this cluster already exists: start it without --seed and use 'e3fx import', or"
+                    + " recreate it with --fresh, which deletes its data");
         }
         int members = stored.members().size();
         if (spec.members().isPresent() && spec.members().getAsInt() != members) {

@@ -6,6 +6,7 @@ import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -69,6 +70,7 @@ public final class LocalCluster implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
     private volatile boolean stopsEvenIfDetached;
+    private volatile Optional<SpooledFile> seed = Optional.empty();
 
     // Guarded by the lock on the members map. The layout field may be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
@@ -116,7 +118,9 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster open(Path folder, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
-        return open(folder, ClusterOpening.of(folder, spec), runtime, listener);
+        LocalCluster cluster = open(folder, ClusterOpening.of(folder, spec), runtime, listener);
+        cluster.seed = spec.seed();
+        return cluster;
     }
 
     /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
@@ -180,7 +184,7 @@ public final class LocalCluster implements AutoCloseable {
      * respond. {@link #quorum} and {@link #status} report the result.
      *
      * <p>Then enables auth if that is pending, completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
-     * if that fails.
+     * if that fails. Last, imports the seed of a new cluster, and throws if that fails.
      *
      * @param gracePeriod how long to wait for the remaining members once one is ready; until then there is no timeout
      * @throws ClusterException if no member is running, with one line per member; or if the cluster is closed during
@@ -207,6 +211,10 @@ public final class LocalCluster implements AutoCloseable {
         }
         dropInitialSnapshot();
         changes.finishAll();
+        if (seed.isPresent()) {
+            Seeding.run(seed.get(), layout, () -> closed.get() || !quorum().hasMajority());
+            seed = Optional.empty();
+        }
     }
 
     /** Deletes the initial snapshot once all initial members have restored it. */

@@ -53,7 +53,7 @@ public sealed interface FileText {
     }
 
     /** Without a byte-order mark, UTF-16 is recognized by the zero byte of a leading ASCII character. */
-    private static Charset charset(byte[] bytes) {
+    static Charset charset(byte[] bytes) {
         int first = bytes.length < 2 ? -1 : bytes[0] & 0xff;
         int second = bytes.length < 2 ? -1 : bytes[1] & 0xff;
         if ((first == 0xff && second == 0xfe) || (first > 0 && second == 0)) {

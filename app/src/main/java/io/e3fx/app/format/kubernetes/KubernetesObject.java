@@ -37,14 +37,6 @@ public final class KubernetesObject {
         return value.startsWith(MAGIC);
     }
 
-    /** Whether the API server has written the value: as protobuf, JSON or CBOR, or encrypted. */
-    public static boolean isStoredByKubernetes(Bytes value) {
-        return of(value).isPresent()
-                || EncryptedValue.of(value).isPresent()
-                || (value.startsWith(CBOR_START)
-                        && Stream.of("apiVersion", "metadata", "uid").allMatch(value.text()::contains));
-    }
-
     /** Recognizes an object. For the protobuf form, only the header is read. */
     public static Optional<KubernetesObject> of(Bytes value) {
         return isProtobuf(value) ? ofProtobuf(value) : ofDocument(value);

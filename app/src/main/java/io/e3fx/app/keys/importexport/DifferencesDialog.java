@@ -151,7 +151,7 @@ final class DifferencesDialog extends RequestDialog {
 
     private String reason(State state) {
         return switch (state) {
-            case State.InvalidFile(var failure) -> texts.get("file.fault." + failure.fault(), failure.arguments());
+            case State.InvalidFile(var failure) -> failure.describe(texts);
             case State.Failed(var failure) -> PlanWarnings.failure(failure, context);
             case State.Nothing _, State.Reading _, State.Found _ -> "";
         };

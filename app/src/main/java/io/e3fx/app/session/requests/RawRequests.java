@@ -3,6 +3,7 @@ package io.e3fx.app.session.requests;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.time.Duration;
 
 /** Sends requests that the user wrote by hand. Thread-safe. */
@@ -15,4 +16,12 @@ public interface RawRequests {
      * sent. Interruption cancels it, and leaves the outcome of a write unknown.
      */
     Response run(RawRequest request) throws EtcdException, InterruptedException;
+
+    /** Returns a sender that first checks the requests that may change keys. */
+    default RawRequests guardedBy(KubernetesGuard guard) {
+        return request -> {
+            guard.check(request);
+            return run(request);
+        };
+    }
 }

@@ -2,7 +2,6 @@ package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.format.kubernetes.EncryptedValue;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -12,6 +11,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.tree.guard.EncryptedValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

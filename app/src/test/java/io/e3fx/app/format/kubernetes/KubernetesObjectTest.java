@@ -10,6 +10,7 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.DiffTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.tree.guard.EncryptedValue;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

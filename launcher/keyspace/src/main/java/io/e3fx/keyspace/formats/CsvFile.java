@@ -6,11 +6,14 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,33 +76,46 @@ final class CsvFile {
     /**
      * Reads a table whose header has at least the columns {@code key} and {@code value}. Ignores rows above the header.
      */
-    static FileContents read(String text) throws InvalidFileException {
-        List<Row> rows = rows(text, separator(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS)));
-        for (int i = 0; i < rows.size(); i++) {
-            List<String> names =
-                    rows.get(i).cells().stream().map(CsvFile::column).toList();
-            if (areColumns(names)) {
-                return read(names, rows.subList(i + 1, rows.size()));
+    static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+        String separator = separator(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS));
+        RowHandler handler = new RowHandler(separator.length() > 1);
+        try (CsvReader<Row> table = table(text.open("\n\n"), separator, handler)) {
+            List<String> names = List.of();
+            for (Iterator<Row> rows = table.iterator(); rows.hasNext(); ) {
+                Row row = rows.next();
+                if (!rows.hasNext()) {
+                    requireClosed(row);
+                } else if (areColumns(names)) {
+                    read(names, row, entries);
+                } else {
+                    names = row.cells().stream().map(CsvFile::column).toList();
+                }
             }
+            if (!areColumns(names)) {
+                throw new InvalidFileException(Fault.NO_COLUMNS);
+            }
+        } catch (CsvParseException _) {
+            throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());
         }
-        throw new InvalidFileException(Fault.NO_COLUMNS);
     }
 
-    static boolean hasHeader(String text) {
+    static boolean hasHeader(TextFile text) throws IOException {
         return separator(text).isPresent();
     }
 
     /** The separator of the header row, if there is one. */
-    private static Optional<String> separator(String text) {
-        for (String line : (Iterable<String>) text.lines()::iterator) {
-            for (String separator : SEPARATORS) {
-                String[] cells = line.replace("\"", "").split(separator, -1);
-                if (areColumns(Stream.of(cells).map(CsvFile::column).toList())) {
-                    return Optional.of(separator);
-                }
-            }
+    private static Optional<String> separator(TextFile text) throws IOException {
+        try (BufferedReader in = text.open()) {
+            return in.lines()
+                    .flatMap(line -> SEPARATORS.stream().filter(separator -> isHeader(line, separator)))
+                    .findFirst();
         }
-        return Optional.empty();
+    }
+
+    private static boolean isHeader(String line, String separator) {
+        return areColumns(Stream.of(line.replace("\"", "").split(separator, -1))
+                .map(CsvFile::column)
+                .toList());
     }
 
     private static String column(String cell) {
@@ -110,29 +126,26 @@ final class CsvFile {
         return names.contains("key") && names.contains("value");
     }
 
-    private static FileContents read(List<String> names, List<Row> rows) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector();
-        for (Row row : rows) {
-            String name = text(row.cell(names.indexOf("key")));
-            boolean isQuotedKey = row.isQuotedKey(names.indexOf("key"));
-            if (!isQuotedKey && row.cells().stream().allMatch(String::isBlank)) {
-                continue;
-            }
-            int count = row.cells().size();
-            boolean hasMore = count > names.size()
-                    && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
-            if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
-                throw new InvalidFileException(Fault.CELLS, row.line());
-            }
-            Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
-            entries.add(
-                    new FileEntry(
-                            Bytes.of(name),
-                            value,
-                            parseTtl(row, row.cell(names.indexOf("ttl")).strip())),
-                    row.line());
+    private static void read(List<String> names, Row row, EntryCollector entries) throws InvalidFileException {
+
+        String name = text(row.cell(names.indexOf("key")));
+        boolean isQuotedKey = row.isQuotedKey(names.indexOf("key"));
+        if (!isQuotedKey && row.cells().stream().allMatch(String::isBlank)) {
+            return;
         }
-        return entries.contents();
+        int count = row.cells().size();
+        boolean hasMore = count > names.size()
+                && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
+        if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
+            throw new InvalidFileException(Fault.CELLS, row.line());
+        }
+        Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
+        entries.add(
+                new FileEntry(
+                        Bytes.of(name),
+                        value,
+                        parseTtl(row, row.cell(names.indexOf("ttl")).strip())),
+                row.line());
     }
 
     private static Bytes value(Row row, String cell, String encoding) throws InvalidFileException {
@@ -174,34 +187,26 @@ final class CsvFile {
         }
     }
 
-    private static List<Row> rows(String text, String separator) throws InvalidFileException {
-        RowHandler handler = new RowHandler(separator.length() > 1);
-        List<Row> rows;
-        try {
-            rows = CsvReader.builder()
-                    .fieldSeparator(separator.charAt(0))
-                    .trimWhitespacesAroundQuotes(handler.isSpaced)
-                    .allowExtraCharsAfterClosingQuote(false)
-                    .skipEmptyLines(false)
-                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                    .maxBufferSize(Integer.MAX_VALUE)
-                    .build(handler, text + "\n\n")
-                    .stream()
-                    .toList();
-        } catch (CsvParseException _) {
-            throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());
-        }
-        // Detect an unclosed quote, which FastCSV accepts: the quoted cell then swallows the empty line that was
-        // appended to the text.
-        Row last = rows.getLast();
+    private static CsvReader<Row> table(Reader text, String separator, RowHandler handler) {
+        return CsvReader.builder()
+                .fieldSeparator(separator.charAt(0))
+                .trimWhitespacesAroundQuotes(handler.isSpaced)
+                .allowExtraCharsAfterClosingQuote(false)
+                .skipEmptyLines(false)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .maxBufferSize(Integer.MAX_VALUE)
+                .build(handler, text);
+    }
+
+    /** Detects an unclosed quote, which FastCSV accepts: the cell then swallows the empty line appended to the text. */
+    private static void requireClosed(Row last) throws InvalidFileException {
         int open = last.cells().size() - 1;
         if (!last.cell(open).isEmpty()) {
             String before = String.join(",", last.cells().subList(0, open)) + ",";
             throw new InvalidFileException(
                     Fault.UNCLOSED, last.line() + (int) before.lines().count() - 1);
         }
-        return rows;
     }
 
     private static final class RowHandler extends AbstractBaseCsvCallbackHandler<Row> {

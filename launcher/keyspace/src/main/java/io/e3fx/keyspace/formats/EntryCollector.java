@@ -1,21 +1,41 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Collects the entries of a file, rejecting duplicate names and entries beyond the limit. Confined to one thread. */
+/** Receives what a reader finds in a file. Confined to one thread. */
 final class EntryCollector {
 
+    private final Optional<Spool> spool;
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
+    private Naming naming = Naming.RELATIVE;
+    private int count;
+
+    /** Without a spool, entries stay in memory, and duplicate names and entries beyond the limit are rejected. */
+    EntryCollector(Optional<Spool> spool) {
+        this.spool = spool;
+    }
+
+    /** Whether {@link FileLimits} apply. */
+    boolean isBounded() {
+        return spool.isEmpty();
+    }
 
     /** Adds an entry that starts on the given line. The line is 0 for an entry that was read from a folder. */
     void add(FileEntry entry, int line) throws InvalidFileException {
+        count++;
+        if (spool.isPresent()) {
+            spool.get().add(entry.name(), line, entry);
+            return;
+        }
         if (!names.add(entry.name())) {
             throw new InvalidFileException(Fault.DUPLICATE_KEY, entry.name().toString(), line);
         }
@@ -29,7 +49,16 @@ final class EntryCollector {
         losses.add(loss, name);
     }
 
+    /** Marks the entries as the absolute keys of a range that has this many. */
+    void endRange(int rangeCount) {
+        naming = Naming.WHOLE;
+        if (rangeCount > count) {
+            losses.add(Loss.PARTIAL, List.of(String.valueOf(count)), rangeCount);
+        }
+    }
+
+    /** The result, without the entries that went to the spool. */
     FileContents contents() {
-        return new FileContents(entries, losses.losses());
+        return new FileContents(entries, naming, losses.losses());
     }
 }

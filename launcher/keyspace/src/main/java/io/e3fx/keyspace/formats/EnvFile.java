@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.Writer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,39 +44,33 @@ final class EnvFile {
         return value.indexOf('\'') < 0 ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
     }
 
-    static FileContents read(String text) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector();
-        int at = 0;
+    static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {
         int line = 1;
-        while (at < text.length()) {
-            int end = endOfLine(text, at);
-            String content = text.substring(at, end).strip();
+        for (StringBuilder text = new StringBuilder(); appendLine(in, text); text.setLength(0)) {
+            String content = text.toString().strip();
             if (!content.isEmpty() && !content.startsWith("#")) {
-                end = readVariable(text, at, line, entries);
+                readVariable(in, text, line, entries);
             }
-            line += lineFeeds(text, at, end) + 1;
-            at = end + 1;
+            line += (int) text.chars().filter(c -> c == '\n').count();
         }
-        return entries.contents();
     }
 
-    /** Reads the assignment at this position and returns the end of its last line. */
-    private static int readVariable(String text, int at, int line, EntryCollector entries) throws InvalidFileException {
-        int end = endOfLine(text, at);
-        Matcher start = START.matcher(text).region(at, end);
+    /** Reads the assignment that starts in {@code text}, and appends its remaining lines. */
+    private static void readVariable(Reader in, StringBuilder text, int line, EntryCollector entries)
+            throws IOException, InvalidFileException {
+        Matcher start = START.matcher(text);
         if (!start.lookingAt()) {
             throw new InvalidFileException(Fault.NO_NAME, line);
         }
         String name = start.group(1);
-        char quote = start.end() < end ? text.charAt(start.end()) : ' ';
+        char quote = start.end() < text.length() ? text.charAt(start.end()) : ' ';
         if (quote != '\'' && quote != '"') {
-            String value = COMMENT.matcher(text.substring(start.start(2), end)).replaceFirst("");
+            String value = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
             entries.add(new FileEntry(name, value.strip()), line);
-            return end;
+            return;
         }
-        int close = close(text, start.end(), line);
-        end = endOfLine(text, close);
-        String rest = text.substring(close + 1, end).strip();
+        int close = close(in, text, start.end(), line);
+        String rest = text.substring(close + 1).strip();
         if (!rest.isEmpty() && !rest.startsWith("#")) {
             throw new InvalidFileException(Fault.UNCLOSED, line);
         }
@@ -85,13 +80,13 @@ final class EnvFile {
         if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
             entries.lose(Loss.ESCAPES, name);
         }
-        return end;
     }
 
     /** Returns the index of the quote that closes the one at {@code open}. */
-    private static int close(String lines, int open, int line) throws InvalidFileException {
+    private static int close(Reader in, StringBuilder lines, int open, int line)
+            throws IOException, InvalidFileException {
         char quote = lines.charAt(open);
-        for (int i = open + 1; i < lines.length(); i++) {
+        for (int i = open + 1; i < lines.length() || (i < UserFiles.MAX_BYTES && appendLine(in, lines)); i++) {
             char c = lines.charAt(i);
             if (c == quote) {
                 return i;
@@ -112,12 +107,12 @@ final class EnvFile {
         });
     }
 
-    private static int endOfLine(String lines, int from) {
-        int end = lines.indexOf('\n', from);
-        return end < 0 ? lines.length() : end;
-    }
-
-    private static int lineFeeds(String text, int from, int to) {
-        return (int) text.substring(from, to).chars().filter(c -> c == '\n').count();
+    /** Appends a line with its LF; a CR is an ordinary character. Returns false at the end of the file. */
+    private static boolean appendLine(Reader in, StringBuilder text) throws IOException {
+        int length = text.length();
+        for (int c = in.read(); c >= 0; c = c == '\n' ? -1 : in.read()) {
+            text.append((char) c);
+        }
+        return text.length() > length;
     }
 }

@@ -63,7 +63,12 @@ public final class ExportAdapter {
 
     /** Uses the most readable format that neither skips nor renames a key. The caller closes the result. */
     public static Export fitEveryKey(ExportSource source, char separator) {
-        for (FileFormat format : List.of(FileFormat.NESTED_JSON, FileFormat.CSV)) {
+        return fitEveryKey(source, separator, FileFormat.CSV);
+    }
+
+    /** Tries nested JSON, then the given format, then etcdctl's JSON. */
+    public static Export fitEveryKey(ExportSource source, char separator, FileFormat second) {
+        for (FileFormat format : List.of(FileFormat.NESTED_JSON, second)) {
             Export export = fit(source, format, separator);
             if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
                 return export;

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Scan;
@@ -14,6 +15,7 @@ import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -39,6 +41,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     private final BitSet discarded = new BitSet(0);
     private Losses.Collector losses = new Losses.Collector();
     private Losses markedLosses = Losses.NONE;
+    private Optional<Bytes> exactPrefix = Optional.empty();
     private int markedCount;
     private int count;
     private int selected;
@@ -59,10 +62,20 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         this.progress = progress;
     }
 
+    /** Creates a source for a v3 directory, whose names lose exactly this prefix, which may be empty. */
+    public static ExportSource below(Bytes prefix, char separator, IntConsumer progress) {
+        ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true, progress);
+        source.exactPrefix = Optional.of(prefix);
+        return source;
+    }
+
     /** Fills this source, and returns the revision of its keys if the store has revisions. Blocks. */
     public OptionalLong read(KeyAccess keys) throws EtcdException, InterruptedException {
         Scan.Coverage coverage = keys.walk(Walk.atOneRevision(selection), this);
-        coverage.unreadable().forEach(range -> losses.add(Loss.UNREADABLE, range.toString()));
+        Bytes prefix = exactPrefix.orElse(Bytes.EMPTY);
+        coverage.unreadable().stream()
+                .filter(range -> range.from().startsWith(prefix) || range.contains(new Key(prefix)))
+                .forEach(range -> losses.add(Loss.UNREADABLE, range.toString()));
         return coverage.revision();
     }
 
@@ -70,6 +83,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     public void entry(KeyRow node) {
 
         TreePath key = node.path();
+        if (selection.getFirst().isRoot() && !key.bytes().startsWith(exactPrefix.orElse(Bytes.EMPTY))) {
+            return;
+        }
         if (KeyEntry.isMarker(node)) {
             losses.add(Loss.MARKER, key.toString());
             return;
@@ -138,7 +154,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * @param unnamed receives the keys that have no name relative to the exported directory
      */
     void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
-        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix();
+        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : exactPrefix.orElseGet(this::prefix);
         for (Spool.Item item : spool) {
             Bytes key = item.entry().name();
             if (discarded.get((int) item.rank())) {

@@ -1,5 +1,9 @@
 package io.e3fx.keyspace.formats;
 
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** The export formats. */
 public enum FileFormat {
     /** Directories are nested objects. */
@@ -24,6 +28,16 @@ public enum FileFormat {
     /** Returns the file extension without the dot; empty for a folder. */
     public String extension() {
         return extension;
+    }
+
+    /** Returns the format that a file's name indicates; any JSON counts as nested. */
+    public static Optional<FileFormat> ofName(String fileName) {
+        String name = fileName.toLowerCase(Locale.ROOT);
+        String extension = name.substring(name.lastIndexOf('.') + 1).replace("yml", "yaml");
+        return Stream.of(values())
+                .filter(format -> format != FOLDER && format.extension.equals(extension))
+                .findFirst()
+                .or(() -> name.startsWith(".env") ? Optional.of(ENV) : Optional.empty());
     }
 
     boolean supportsTtl() {

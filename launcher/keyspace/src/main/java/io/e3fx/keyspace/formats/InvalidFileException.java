@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.task.Messages;
+
 /** A file that cannot be imported. Immutable. */
 public final class InvalidFileException extends Exception {
 
@@ -11,6 +13,8 @@ public final class InvalidFileException extends Exception {
         NOT_FOUND,
         /** Arguments: the path. */
         DENIED,
+        /** The file was modified while it was being read. Arguments: the path. */
+        MODIFIED,
         /** Arguments: the path, the system's message. */
         UNREADABLE,
         /** Arguments: the path, the limit in bytes. */
@@ -74,6 +78,10 @@ public final class InvalidFileException extends Exception {
         super(fault.toString());
         this.fault = fault;
         this.arguments = arguments.clone();
+    }
+
+    public String describe(Messages texts) {
+        return texts.get("file.fault." + fault, arguments);
     }
 
     public Fault fault() {

@@ -2,10 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.keyspace.syntax.Format;
 import java.io.Writer;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -97,27 +94,26 @@ final class JsonFile {
     }
 
     /** Reads any of the three JSON formats. Numbers and booleans keep their original text. */
-    static FileContents read(String text, char separator) throws InvalidFileException {
-        UserFiles.checkSyntax(Format.JSON, text);
-        try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text);
-                JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+    static void read(TextFile text, char separator, EntryCollector entries) throws InvalidFileException {
+
+        try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text.open());
+                JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text.open())) {
             in.nextToken();
-            return switch (JsonShape.of(outline)) {
-                case KEYS -> readKeys(in, separator);
-                case ETCDCTL -> readRange(in);
+            switch (JsonShape.of(outline)) {
+                case KEYS -> readKeys(in, separator, entries);
+                case ETCDCTL -> readRange(in, entries);
                 case V2_RESPONSE -> throw new InvalidFileException(Fault.V2_RESPONSE);
                 case CONSUL -> throw new InvalidFileException(Fault.CONSUL);
                 case OTHER -> throw new InvalidFileException(Fault.NO_NAMES);
-            };
+            }
         }
     }
 
-    private static FileContents readKeys(JsonParser in, char separator) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector();
+    private static void readKeys(JsonParser in, char separator, EntryCollector entries) throws InvalidFileException {
+
         while (in.nextValue() != JsonToken.END_OBJECT) {
             readValue(in, in.currentName(), separator, entries);
         }
-        return entries.contents();
     }
 
     private static void readValue(JsonParser in, String name, char separator, EntryCollector entries)
@@ -144,8 +140,8 @@ final class JsonFile {
         }
     }
 
-    private static FileContents readRange(JsonParser in) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector();
+    private static void readRange(JsonParser in, EntryCollector entries) throws InvalidFileException {
+
         int count = 0;
         while (in.nextValue() != JsonToken.END_OBJECT) {
             switch (in.currentName()) {
@@ -158,13 +154,7 @@ final class JsonFile {
                 default -> in.skipChildren();
             }
         }
-        FileContents read = entries.contents();
-        int size = read.entries().size();
-        Losses partial = count > size
-                ? new Losses(Map.of(Loss.PARTIAL, List.of(String.valueOf(size))), Map.of(Loss.PARTIAL, count))
-                : Losses.NONE;
-        return new FileContents(
-                read.entries(), FileContents.Naming.WHOLE, read.losses().and(partial));
+        entries.endRange(count);
     }
 
     private static void readKeyValue(JsonParser in, EntryCollector entries) throws InvalidFileException {

@@ -23,6 +23,9 @@ enum JsonShape {
 
     private static final int MAX_DEPTH = 3;
 
+    /** Only a document of keys has this many different paths. */
+    private static final int MAX_PATHS = 1_000;
+
     private static final Pattern ETCDCTL_PATH = Pattern.compile("(/header|/kvs/\\*)?:object|/kvs:array"
             + "|/(count|more|header/(cluster_id|member_id|revision|raft_term)"
             + "|kvs/\\*/(key|value|lease|version|create_revision|mod_revision)):(string|literal)");
@@ -32,7 +35,7 @@ enum JsonShape {
     private static final Set<String> GATEWAY_HEADER =
             Set.of("/header/cluster_id:string", "/header/member_id:string", "/header/revision:string");
 
-    /** Consumes a valid document. */
+    /** Reads a valid document. */
     static JsonShape of(JsonParser in) {
         Set<String> paths = new HashSet<>();
         in.nextToken();
@@ -68,7 +71,7 @@ enum JsonShape {
             in.skipChildren();
             return;
         }
-        while (!in.nextValue().isStructEnd()) {
+        while (paths.size() < MAX_PATHS && !in.nextValue().isStructEnd()) {
             collect(in, path + '/' + (token == JsonToken.START_ARRAY ? "*" : in.currentName()), depth + 1, paths);
         }
     }

@@ -2,13 +2,17 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads keys from files and folders. Blocks on disk I/O. Stateless. */
@@ -18,29 +22,68 @@ public final class KeyFiles {
 
     /** Reads a file, or all files in a folder. */
     public static FileContents read(Path place, char separator) throws InvalidFileException {
+        EntryCollector entries = new EntryCollector(Optional.empty());
+        read(place, separator, entries);
+        return entries.contents();
+    }
+
+    static void read(Path place, char separator, EntryCollector entries) throws InvalidFileException {
         if (Files.isDirectory(place)) {
-            EntryCollector entries = new EntryCollector();
             readFolder(place, "", separator, entries);
-            return entries.contents();
+        } else if (entries.isBounded() || !Files.isRegularFile(place)) {
+            // A pipe can be read only once.
+            byte[] bytes = UserFiles.bytes(place);
+            read(place, () -> new ByteArrayInputStream(bytes), separator, entries);
+        } else {
+            read(place, () -> Files.newInputStream(place), separator, entries);
         }
-        return read(place.getFileName().toString(), UserFiles.bytes(place), separator);
+    }
+
+    public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
+        EntryCollector entries = new EntryCollector(Optional.empty());
+        read(Path.of(fileName), () -> new ByteArrayInputStream(bytes), separator, entries);
+        return entries.contents();
+    }
+
+    private static void read(Path file, TextFile.Source source, char separator, EntryCollector entries)
+            throws InvalidFileException {
+        try {
+            TextFile text = new TextFile(source);
+            try (BufferedReader in = text.open()) {
+                switch (format(file.getFileName().toString(), text)) {
+                    case YAML ->
+                        YamlReader.read(in, checked(Format.YAML, text, entries).length(), separator, entries);
+                    case PROPERTIES -> PropertiesFile.read(in, entries);
+                    case CSV -> CsvFile.read(text, entries);
+                    case ENV -> EnvFile.read(in, entries);
+                    default -> JsonFile.read(checked(Format.JSON, text, entries), separator, entries);
+                }
+            }
+        } catch (IOException e) {
+            throw UserFiles.unreadable(file, e);
+        }
     }
 
     /** Selects the format by the file's name, or else by its content. */
-    public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
+    private static FileFormat format(String fileName, TextFile text) throws IOException, InvalidFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
-        String text = UserFiles.text(bytes);
-        return switch (name.substring(name.lastIndexOf('.') + 1)) {
-            case "json" -> JsonFile.read(text, separator);
-            case "yaml", "yml" -> YamlReader.read(text, separator);
-            case "properties" -> PropertiesFile.read(text);
-            case "csv", "tsv" -> CsvFile.read(text);
-            case String extension when extension.equals("env") || name.startsWith(".env") -> EnvFile.read(text);
-            case String _ when text.stripLeading().startsWith("{") -> JsonFile.read(text, separator);
-            // Spreadsheets save a UTF-16 table as .txt.
-            case String extension when extension.equals("txt") && CsvFile.hasHeader(text) -> CsvFile.read(text);
-            default -> throw new InvalidFileException(Fault.UNKNOWN, fileName);
-        };
+        Optional<FileFormat> named = FileFormat.ofName(name);
+        if (named.isPresent() || text.startsWith('{')) {
+            return named.orElse(FileFormat.NESTED_JSON);
+        }
+        // Spreadsheets save a UTF-16 table as .txt.
+        if (name.endsWith(".tsv") || (name.endsWith(".txt") && CsvFile.hasHeader(text))) {
+            return FileFormat.CSV;
+        }
+        throw new InvalidFileException(Fault.UNKNOWN, fileName);
+    }
+
+    private static TextFile checked(Format format, TextFile text, EntryCollector entries) throws InvalidFileException {
+        if (entries.isBounded() && text.length() > FileLimits.MAX_CHARACTERS) {
+            throw new InvalidFileException(Fault.TOO_LONG, FileLimits.MAX_CHARACTERS);
+        }
+        UserFiles.require(Formats.checkStream(format, text::open));
+        return text;
     }
 
     private static void readFolder(Path folder, String above, char separator, EntryCollector entries)
@@ -48,7 +91,7 @@ public final class KeyFiles {
         if (above.chars().filter(c -> c == separator).count() > Formats.MAX_DEPTH) {
             throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
-        for (Path file : list(folder)) {
+        for (Path file : list(folder, entries.isBounded() ? 2 * FileLimits.MAX_KEYS : Integer.MAX_VALUE)) {
             String name = above + file.getFileName();
             if (UserFiles.isMetadata(file.getFileName().toString())) {
                 entries.lose(Loss.METADATA, name);
@@ -60,10 +103,9 @@ public final class KeyFiles {
         }
     }
 
-    private static List<Path> list(Path folder) throws InvalidFileException {
+    private static List<Path> list(Path folder, int maxFiles) throws InvalidFileException {
         // Fail on an overlong list instead of truncating it. Skipped files and empty folders yield no keys, so the key
         // limit might not catch the truncation later.
-        int maxFiles = 2 * FileLimits.MAX_KEYS;
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();
             if (files.size() > maxFiles) {

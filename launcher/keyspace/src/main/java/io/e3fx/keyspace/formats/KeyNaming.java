@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Turns the entries of a file into keys of a cluster. Immutable. */
 public record KeyNaming(boolean hasTextPaths, char separator) {
@@ -43,7 +45,9 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * @param top the destination directory
      */
     public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) {
-        Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
+        Bytes start = contents.naming() == FileContents.Naming.WHOLE
+                ? beforeWholeKeys(contents.entries()::stream, prefix, top)
+                : prefix;
         Losses.Collector losses = new Losses.Collector();
         List<KeyRow> keys = new ArrayList<>();
         Set<TreePath> directories = new HashSet<>();
@@ -86,18 +90,21 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * Returns the prefix to prepend to absolute keys. If all keys are already in the directory, they keep their names.
      * Otherwise they are moved into it, without doubling the separator.
      */
-    private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, TreePath top) {
-        List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();
-        if (top.isRoot()
-                || names.stream().allMatch(name -> TreePath.of(name, separator).isAtOrBelow(top))) {
-            return Bytes.EMPTY;
-        }
-        return names.stream().allMatch(name -> name.indexOf(separator, 0) == 0)
+    Bytes beforeWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
+        boolean areInside = top.isRoot()
+                || entries.get()
+                        .allMatch(entry -> TreePath.of(entry.name(), separator).isAtOrBelow(top));
+        return areInside ? Bytes.EMPTY : undoubled(entries.get(), prefix);
+    }
+
+    /** Drops the separator that ends the prefix if every name starts with one. */
+    Bytes undoubled(Stream<FileEntry> entries, Bytes prefix) {
+        return !prefix.isEmpty() && entries.allMatch(entry -> entry.name().indexOf(separator, 0) == 0)
                 ? prefix.slice(0, prefix.size() - 1)
                 : prefix;
     }
 
-    private static KeyRow node(TreePath path, FileEntry entry, Instant now) {
+    static KeyRow node(TreePath path, FileEntry entry, Instant now) {
         return new KeyRow(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

@@ -28,6 +28,10 @@ public enum Loss {
     UNREADABLE,
     /** The value is imported, but backslashes that may be meant literally were read as escapes. */
     ESCAPES,
+    /** The value is imported with its quotes, which have no meaning in a properties file. */
+    QUOTES,
+    /** The file has no keys. */
+    NO_KEYS,
     /** Git or Finder metadata is skipped. */
     METADATA,
     /**

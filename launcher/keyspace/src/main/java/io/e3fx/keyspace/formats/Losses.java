@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.task.Messages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
 
     public static final int MAX_NAMES = 10;
+    private static final int MAX_SHOWN = 3;
 
     public static final Losses NONE = new Losses(Map.of(), Map.of());
 
@@ -33,6 +35,18 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         Collector all = new Collector(this);
         all.addAll(others);
         return all.losses();
+    }
+
+    /** Returns one sentence for each kind of loss. */
+    public List<String> describe(Messages texts) {
+        return names.entrySet().stream()
+                .map(loss -> {
+                    List<String> keys = loss.getValue();
+                    String some = String.join(", ", keys.subList(0, Math.min(MAX_SHOWN, keys.size())))
+                            + (keys.size() > MAX_SHOWN ? ", \u2026" : "");
+                    return texts.get("loss." + loss.getKey(), count(loss.getKey()), some);
+                })
+                .toList();
     }
 
     /** Gathers losses. Confined to one thread. */
@@ -54,7 +68,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
             losses.names.forEach((loss, keys) -> add(loss, keys, losses.count(loss)));
         }
 
-        private void add(Loss loss, List<String> keys, int count) {
+        void add(Loss loss, List<String> keys, int count) {
             List<String> kept = names.computeIfAbsent(loss, _ -> new ArrayList<>());
             kept.addAll(keys.subList(0, Math.min(keys.size(), MAX_NAMES - kept.size())));
             counts.merge(loss, count, Integer::sum);

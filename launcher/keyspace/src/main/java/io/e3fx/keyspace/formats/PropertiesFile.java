@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -19,6 +20,8 @@ final class PropertiesFile {
     /** A drive letter and a single backslash, which Java drops or reads as an escape. */
     private static final Pattern WINDOWS_PATH = Pattern.compile("(?<=[\\s=:])[A-Za-z]:\\\\[^\\\\]");
 
+    private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
+
     private PropertiesFile() {}
 
     /** Writes only ASCII, which every Java version can read. */
@@ -32,6 +35,11 @@ final class PropertiesFile {
             String line = text.toString().lines().toList().getLast();
             for (int i = 0; i < line.length(); i++) {
                 char c = line.charAt(i);
+                if (i == line.length() - 1
+                        && QUOTED.matcher(entry.value().text()).matches()) {
+                    // The escape tells an import that the quotes are intended.
+                    out.write('\\');
+                }
                 if (c >= ' ' && c <= '~') {
                     out.write(c);
                 } else {
@@ -43,8 +51,8 @@ final class PropertiesFile {
     }
 
     /** Loads one entry at a time, because {@link Properties} reports neither line numbers nor duplicates. */
-    static FileContents read(String text) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector();
+    static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
+
         StringBuilder entry = new StringBuilder();
         int number = 0;
         int first = 0;
@@ -61,7 +69,6 @@ final class PropertiesFile {
                 entry.setLength(0);
             }
         }
-        return entries.contents();
     }
 
     private static boolean isContinued(String line) {
@@ -83,6 +90,9 @@ final class PropertiesFile {
         }
         for (String name : loaded.stringPropertyNames()) {
             entries.add(new FileEntry(name, loaded.getProperty(name, "")), line);
+            if (QUOTED.matcher(loaded.getProperty(name, "")).matches() && entry.charAt(entry.length() - 3) != '\\') {
+                entries.lose(Loss.QUOTES, name);
+            }
             if (WINDOWS_PATH.matcher(entry).find()) {
                 entries.lose(Loss.ESCAPES, name);
             }

@@ -87,7 +87,11 @@ public final class UserFiles {
 
     /** Rejects invalid JSON or YAML with the message that the value editor shows for it. */
     public static void checkSyntax(Format format, String text) throws InvalidFileException {
-        switch (Formats.check(format, text)) {
+        require(Formats.check(format, text));
+    }
+
+    static void require(FormatCheck check) throws InvalidFileException {
+        switch (check) {
             case FormatCheck.Valid _ -> {}
             case FormatCheck.Invalid(int line, int column, String message) ->
                 throw new InvalidFileException(Fault.SYNTAX, line, column, message);

@@ -2,16 +2,18 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.composer.Composer;
-import org.snakeyaml.engine.v2.exceptions.ComposerException;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -30,23 +32,36 @@ final class YamlReader {
     private static final int MAX_VISITS = 20 * FileLimits.MAX_KEYS;
 
     private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setCodePointLimit(FileLimits.MAX_CHARACTERS)
+            .setCodePointLimit(Integer.MAX_VALUE)
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setSchema(new CoreSchema())
             .build();
 
     private static final Tag PENDING_MERGE = new Tag("!pending-merge");
 
-    private final EntryCollector entries = new EntryCollector();
+    private final EntryCollector entries;
+    private final ParserImpl parser;
+    private final UnmergedComposer composer;
+    private final long maxVisits;
     private final char separator;
-    private int visits;
+    private long visits;
 
     private record Member(String name, int line, Node value) {}
 
     /** Hides merge keys from the YAML library, which loops forever on a mapping that is merged into itself. */
     private static final class UnmergedComposer extends Composer {
-        UnmergedComposer(String text) {
-            super(SETTINGS, new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text)));
+        private final MappingNode streamed = new MappingNode(Tag.MAP, List.of(), FlowStyle.BLOCK);
+
+        UnmergedComposer(ParserImpl parser) {
+            super(SETTINGS, parser);
+        }
+
+        Node nextKey() {
+            return composeKeyNode(streamed);
+        }
+
+        Node nextValue() {
+            return composeValueNode(streamed);
         }
 
         @Override
@@ -59,42 +74,104 @@ final class YamlReader {
         }
     }
 
-    private YamlReader(char separator) {
+    private YamlReader(Reader in, long length, char separator, EntryCollector entries) {
         this.separator = separator;
+        this.entries = entries;
+        parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, in));
+        composer = new UnmergedComposer(parser);
+        maxVisits = MAX_VISITS + (entries.isBounded() ? 0 : 10 * length);
     }
 
-    static FileContents read(String text, char separator) throws InvalidFileException {
-        UserFiles.checkSyntax(Format.YAML, text);
-        Optional<Node> root;
-        try {
-            root = new UnmergedComposer(text).getSingleNode();
-        } catch (ComposerException e) {
-            // The cause must be a second document, because the syntax check has already ruled out an undefined alias.
-            throw new InvalidFileException(Fault.DOCUMENTS, line(e.getProblemMark()));
-        }
-        if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
+    /** Reads a text of the given length, whose syntax is valid. */
+    static void read(Reader in, long length, char separator, EntryCollector entries) throws InvalidFileException {
+        new YamlReader(in, length, separator, entries).readDocument();
+    }
+
+    private void readDocument() throws InvalidFileException {
+        parser.next();
+        if (parser.next().getEventId() != Event.ID.DocumentStart || !parser.checkEvent(Event.ID.MappingStart)) {
             throw new InvalidFileException(Fault.NO_NAMES);
         }
-        YamlReader reader = new YamlReader(separator);
-        reader.read(mapping, "", 0);
-        return reader.entries.contents();
+        if (startsStreamedMapping()) {
+            stream("", 0);
+        } else {
+            read((MappingNode) composer.nextValue(), "", 0);
+        }
+        parser.next();
+        if (!parser.checkEvent(Event.ID.StreamEnd)) {
+            throw new InvalidFileException(Fault.DOCUMENTS, line(parser.next().getStartMark()));
+        }
+    }
+
+    /** Consumes the start of a mapping that need not stay in memory, because no alias can refer to it. */
+    private boolean startsStreamedMapping() {
+        boolean isStreamed = !entries.isBounded()
+                && parser.peekEvent() instanceof MappingStartEvent start
+                && start.getAnchor().isEmpty();
+        if (isStreamed) {
+            parser.next();
+        }
+        return isStreamed;
+    }
+
+    private void stream(String prefix, int depth) throws InvalidFileException {
+        Set<String> names = new HashSet<>();
+        List<Member> merged = new ArrayList<>();
+        while (!parser.checkEvent(Event.ID.MappingEnd)) {
+            ScalarNode key = key(composer.nextKey());
+            int line = line(key.getStartMark());
+            if (key.getTag().equals(PENDING_MERGE)) {
+                merged.addAll(sources(composer.nextValue(), line, depth));
+                continue;
+            }
+            if (names.size() < MAX_VISITS) {
+                names.add(key.getValue());
+            }
+            if (!startsStreamedMapping()) {
+                read(new Member(key.getValue(), line, composer.nextValue()), prefix, depth);
+                continue;
+            }
+            if (parser.checkEvent(Event.ID.MappingEnd)) {
+                entries.lose(Loss.EMPTY_DIRECTORY, prefix + key.getValue());
+            }
+            stream(prefix + key.getValue() + separator, depth + 1);
+        }
+        parser.next();
+        if (!merged.isEmpty() && names.size() == MAX_VISITS) {
+            throw new InvalidFileException(Fault.TOO_MANY, MAX_VISITS - 1);
+        }
+        for (Member member : merged) {
+            if (names.add(member.name())) {
+                read(member, prefix, depth);
+            }
+        }
+    }
+
+    private static ScalarNode key(Node node) throws InvalidFileException {
+        if (node instanceof ScalarNode key) {
+            return key;
+        }
+        throw new InvalidFileException(Fault.NO_NAME, line(node.getStartMark()));
     }
 
     private void read(MappingNode mapping, String prefix, int depth) throws InvalidFileException {
         for (Member member : members(mapping, depth)) {
-            String name = prefix + member.name();
-            switch (member.value()) {
-                case MappingNode inside when inside.getValue().isEmpty() -> entries.lose(Loss.EMPTY_DIRECTORY, name);
-                case MappingNode inside -> read(inside, name + separator, depth + 1);
-                case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, name);
-                case ScalarNode value
-                when value.getTag().equals(Tag.BINARY) ->
-                    entries.add(
-                            new FileEntry(Bytes.of(name), JsonFile.base64(value.getValue(), member.line())),
-                            member.line());
-                case ScalarNode value -> entries.add(new FileEntry(name, value.getValue()), member.line());
-                default -> entries.lose(Loss.LIST, name);
-            }
+            read(member, prefix, depth);
+        }
+    }
+
+    private void read(Member member, String prefix, int depth) throws InvalidFileException {
+        String name = prefix + member.name();
+        switch (member.value()) {
+            case MappingNode inside when inside.getValue().isEmpty() -> entries.lose(Loss.EMPTY_DIRECTORY, name);
+            case MappingNode inside -> read(inside, name + separator, depth + 1);
+            case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, name);
+            case ScalarNode value
+            when value.getTag().equals(Tag.BINARY) ->
+                entries.add(
+                        new FileEntry(Bytes.of(name), JsonFile.base64(value.getValue(), member.line())), member.line());
+            case ScalarNode value -> entries.add(new FileEntry(name, value.getValue()), member.line());
+            default -> entries.lose(Loss.LIST, name);
         }
     }
 
@@ -108,9 +185,7 @@ final class YamlReader {
         List<Member> merged = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
             int line = line(tuple.getKeyNode().getStartMark());
-            if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                throw new InvalidFileException(Fault.NO_NAME, line);
-            }
+            ScalarNode key = key(tuple.getKeyNode());
             if (key.getTag().equals(PENDING_MERGE)) {
                 merged.addAll(sources(tuple.getValueNode(), line, depth));
             } else {
@@ -147,7 +222,7 @@ final class YamlReader {
             throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
         visits += 1 + mapping.getValue().size();
-        if (visits > MAX_VISITS) {
+        if (visits > maxVisits) {
             throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);
         }
     }

@@ -107,7 +107,7 @@ public record Plan(
     }
 
     /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
-    Plan only(Set<Key> keys, List<KeyEntry> deleted) {
+    public Plan only(Set<Key> keys, List<KeyEntry> deleted) {
         return new Plan(
                 kind,
                 List.of(),

@@ -1,7 +1,9 @@
 package io.e3fx.keyspace.syntax;
 
+import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Validates, reformats and tokenizes values. The work is bounded for any input, but large values are slow, so do not
@@ -31,6 +33,11 @@ public final class Formats {
         return rules(format)
                 .map(rules -> rules.check(value))
                 .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
+    }
+
+    /** Validates JSON or YAML of any length. Closes the readers that it obtains. */
+    public static FormatCheck checkStream(Format format, Supplier<Reader> text) {
+        return format == Format.JSON ? Json.check(text.get()) : Yaml.check(text);
     }
 
     /** Pretty-prints the value, preserving comments and the exact spelling of names, strings and numbers. */

@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.syntax;
 
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -24,7 +26,11 @@ final class Json implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
-        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), value)) {
+        return check(new StringReader(value));
+    }
+
+    static FormatCheck check(Reader text) {
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             int depth = 0;
             int roots = 0;
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {

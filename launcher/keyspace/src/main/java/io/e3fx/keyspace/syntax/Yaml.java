@@ -1,9 +1,15 @@
 package io.e3fx.keyspace.syntax;
 
+import java.io.IOException;
+import java.io.LineNumberReader;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -54,10 +60,14 @@ final class Yaml implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
-        try {
+        return check(() -> new StringReader(value));
+    }
+
+    static FormatCheck check(Supplier<Reader> text) {
+        try (Reader in = text.get()) {
             Set<String> anchors = new HashSet<>();
             int depth = 0;
-            for (Event event : parse(value, false)) {
+            for (Event event : parse(in, false)) {
                 Optional<FormatCheck> problem = anchorProblem(event, anchors);
                 if (problem.isPresent()) {
                     return problem.get();
@@ -80,13 +90,22 @@ final class Yaml implements FormatRules {
                             isUnfinished ? problem + " " + failure.getContext() : problem))
                     .orElseGet(() -> new FormatCheck.Invalid(1, 1, problem));
         } catch (ReaderException failure) {
-            String before = value.substring(0, Math.max(0, value.indexOf(failure.getCodePoint())));
-            return new FormatCheck.Invalid(
-                    (int) (before + '?').lines().count(),
-                    before.length() - before.lastIndexOf('\n'),
-                    String.valueOf(failure.getMessage()));
-        } catch (YamlEngineException failure) {
+            return locate(failure, text.get());
+        } catch (YamlEngineException | IOException failure) {
             return new FormatCheck.Invalid(1, 1, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static FormatCheck locate(ReaderException failure, Reader text) {
+        try (LineNumberReader in = new LineNumberReader(text)) {
+            int index = in.lines()
+                    .mapToInt(line -> line.indexOf(failure.getCodePoint()))
+                    .filter(at -> at >= 0)
+                    .findFirst()
+                    .orElse(0);
+            return new FormatCheck.Invalid(in.getLineNumber(), index + 1, String.valueOf(failure.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -268,7 +287,7 @@ final class Yaml implements FormatRules {
     }
 
     private static Stream<Event> events(String value, boolean withComments) {
-        return StreamSupport.stream(parse(value, withComments).spliterator(), false)
+        return StreamSupport.stream(parse(new StringReader(value), withComments).spliterator(), false)
                 .map(Yaml::normalize);
     }
 
@@ -287,12 +306,12 @@ final class Yaml implements FormatRules {
         return with(scalar, hasEndAdded ? value.substring(0, value.length() - 1) : value, scalar.getScalarStyle());
     }
 
-    private static Iterable<Event> parse(String value, boolean withComments) {
+    private static Iterable<Event> parse(Reader text, boolean withComments) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel("value")
-                .setCodePointLimit(Formats.MAX_CHARACTERS)
+                .setCodePointLimit(Integer.MAX_VALUE)
                 .setParseComments(withComments)
                 .build();
-        return new Parse(settings).parseString(value);
+        return new Parse(settings).parseReader(text);
     }
 }

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
@@ -8,6 +10,8 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.launcher.transfer.TransferTexts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,12 @@ final class ClusterOptions {
     private boolean auth;
 
     @Option(
+            names = "--seed",
+            paramLabel = "FILE",
+            description = "Import this file into a new cluster before it is ready; see 'import'.")
+    private Optional<Path> seed = Optional.empty();
+
+    @Option(
             names = "--member-flag",
             paramLabel = "FLAG",
             parameterConsumer = AnyValue.class,
@@ -64,6 +74,20 @@ final class ClusterOptions {
             return spec.withMemberFlags(Optional.of(flags));
         } catch (ClusterException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads the seed file, if any. Call this before creating or deleting anything. */
+    Optional<SpooledFile> readSeed(CommandContext context) throws ClusterException {
+        if (seed.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            SpooledFile keys = new SpooledFile(seed.get());
+            keys.losses().describe(TransferTexts.ENGLISH).forEach(context::warn);
+            return Optional.of(keys);
+        } catch (InvalidFileException e) {
+            throw new ClusterException("--seed: " + e.describe(TransferTexts.ENGLISH), e);
         }
     }
 

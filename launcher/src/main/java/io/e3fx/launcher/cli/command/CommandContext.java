@@ -37,9 +37,20 @@ public record CommandContext(Console console, Map<String, String> environment, C
         lines.forEach(console.out()::println);
     }
 
+    /** Overwrites the progress line on a terminal; an empty text clears it. */
+    public void progress(String text) {
+        if (console.isTerminal()) {
+            console.err().printf("\r%-50s\r", text).flush();
+        }
+    }
+
+    public void warn(String warning) {
+        console.err().println("e3fx: warning: " + warning);
+    }
+
     /** Warns on standard error if the database at {@code path} may lack writes that are in its WAL. */
     public void warnOfLaterWrites(Path path, LaterWrites writes) {
-        writes.warning(path).ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
+        writes.warning(path).ifPresent(this::warn);
     }
 
     /**

@@ -12,7 +12,7 @@ public final class YesOption {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not prompt before deleting; required when there is no terminal.")
+            description = "Do not prompt for confirmation; required when there is no terminal.")
     private boolean given;
 
     /**

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.LoginOptions;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.MachineFinding;

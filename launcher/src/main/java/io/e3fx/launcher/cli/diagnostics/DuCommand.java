@@ -1,20 +1,15 @@
 package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
-import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.health.FactsReader;
@@ -28,7 +23,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,10 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx du}: reports the space usage of the v3 database of a cluster or a snapshot. */
 @Command(
@@ -77,12 +68,6 @@ public final class DuCommand implements Callable<Integer> {
             description = "Snapshot file to read instead of a cluster; may also be given in place of NAME.")
     private Optional<Path> file = Optional.empty();
 
-    @Option(
-            names = "--endpoints",
-            paramLabel = "URL[,URL]",
-            description = "Client URLs of the members to scan instead of a local cluster.")
-    private Optional<String> endpoints = Optional.empty();
-
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Count only the keys with this prefix.")
     private String prefix = "";
 
@@ -95,60 +80,38 @@ public final class DuCommand implements Callable<Integer> {
     @Option(names = "--top", paramLabel = "N", description = "Number of keys in each list (default: 10).")
     private int top = 10;
 
-    @Option(names = "--separator", paramLabel = "CHAR", description = "Character that ends a prefix (default: /).")
-    private char separator = TreePath.SLASH;
-
     @Mixin
-    private final LoginOptions login;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "TIME",
-            converter = TimeSpanOption.class,
-            defaultValue = "30s",
-            description = "Timeout of each request (default: ${DEFAULT-VALUE}).")
-    private Duration timeout = Duration.ofSeconds(30);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+    private final TargetOptions target;
 
     public DuCommand(CommandContext context) {
         this.context = context;
-        this.login = new LoginOptions(context);
+        this.target = new TargetOptions(context);
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         validate();
         Optional<Path> snapshot = file.isPresent() ? file : fileInPlaceOfName();
-        DuReport report = new DuReport(snapshot.isPresent() ? read(snapshot.get()) : scan(members()), depth, top);
+        DuReport report = new DuReport(
+                snapshot.isPresent() ? read(snapshot.get()) : scan(target.resolve(cluster.name())), depth, top);
         context.print(json.isWanted() ? List.of(JsonOption.text(report.json())) : report.lines(context.colours()));
         return ExitCode.OK;
     }
 
     private void validate() {
-        if (Stream.of(cluster.name(), endpoints, file)
+        if (Stream.of(cluster.name(), target.endpoints(), file)
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            throw invalid("specify only one of a local cluster, --endpoints and --file");
+            throw target.invalid("specify only one of a local cluster, --endpoints and --file");
         }
         if (depth < 0) {
-            throw invalid("--depth must not be negative");
+            throw target.invalid("--depth must not be negative");
         }
         if (top < 0 || top > Usage.MAX_RANKED_KEYS) {
-            throw invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
+            throw target.invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
         }
-        if (TreePath.SEPARATORS.indexOf(separator) < 0) {
-            throw invalid("--separator must be one of " + TreePath.SEPARATORS);
-        }
-        if (!timeout.isPositive()) {
-            throw invalid("--timeout must be positive");
-        }
-    }
-
-    private ParameterException invalid(String message) {
-        return new ParameterException(spec.commandLine(), message);
+        target.validate();
     }
 
     /** Returns the cluster argument as a path if it denotes a file. A cluster of the same name takes precedence. */
@@ -167,38 +130,21 @@ public final class DuCommand implements Callable<Integer> {
             SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
             try (SnapshotFile opened = index.file()) {
                 context.warnOfLaterWrites(path, opened.laterWrites());
-                return SnapshotUsage.of(index, Bytes.of(prefix), separator);
+                return SnapshotUsage.of(index, Bytes.of(prefix), target.separator());
             }
         } catch (SnapshotException e) {
             throw new CommandFailure(ExitCode.FAILED, path + ": " + e.getMessage());
         }
     }
 
-    private List<Endpoint> members() throws CommandFailure, ClusterException {
-        if (endpoints.isPresent()) {
-            try {
-                return Endpoint.parseList(endpoints.get(), login.tlsFiles().isConfigured());
-            } catch (IllegalArgumentException e) {
-                throw invalid("--endpoints: " + e.getMessage());
-            }
-        }
-        KnownCluster known = context.existing(cluster.name());
-        ClusterStatus status = known.readStatus();
-        if (!status.isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
-        return status.layout().endpoints();
-    }
-
-    private Usage scan(List<Endpoint> members) throws CommandFailure, IOException, InterruptedException {
-        ClientOptions options = login.clientOptions(timeout);
-        try (V3Client client = new V3Client(members, options)) {
-            return new ClusterScan(client, new FactsReader(options, Optional.empty())::quota, Thread::sleep)
+    private Usage scan(TargetOptions.Target scanned) throws CommandFailure, InterruptedException {
+        try (V3Client client = scanned.connect()) {
+            return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::quota, Thread::sleep)
                     .run(
                             Bytes.of(prefix),
-                            separator,
-                            (keys, known) ->
-                                    status(String.format(Locale.ROOT, "Scanned %,d of %,d keys", keys, known)));
+                            target.separator(),
+                            (keys, known) -> context.progress(
+                                    String.format(Locale.ROOT, "Scanned %,d of %,d keys", keys, known)));
         } catch (EtcdException e) {
             boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);
             throw new CommandFailure(
@@ -208,14 +154,7 @@ public final class DuCommand implements Callable<Integer> {
                                     + " snapshot file"
                             : FailureText.of(e));
         } finally {
-            status("");
-        }
-    }
-
-    /** Overwrites the progress line on a terminal. */
-    private void status(String text) {
-        if (context.console().isTerminal()) {
-            context.console().err().printf("\r%-50s\r", text).flush();
+            context.progress("");
         }
     }
 }

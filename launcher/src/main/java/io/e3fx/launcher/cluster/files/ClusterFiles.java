@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * <li>{@code owner}: the PID of the owner process, and the client URLs
  * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
+ * <li>{@code seeding}: exists until all keys of the seed file have been written
  * <li>{@code secrets}, {@code auth-enabled}: see {@link ClusterSecrets}
  * <li>{@code lock}: locked by the process that owns the cluster
  * </ul>
@@ -70,6 +71,10 @@ public final class ClusterFiles {
 
     public Path detachedMarker() {
         return detachedMarker;
+    }
+
+    public Path seedingMarker() {
+        return folder.resolve("seeding");
     }
 
     public Path initialSnapshot() {

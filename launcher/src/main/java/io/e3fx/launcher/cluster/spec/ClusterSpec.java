@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.keyspace.formats.SpooledFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * @param from the snapshot to restore into a new cluster, which otherwise starts empty
  * @param security the protection of a new cluster; an existing cluster must already have it
  * @param memberFlags additional flags for every member; they replace those of an existing cluster
+ * @param seed the keys to import into a new cluster before it is ready; the cluster then closes them
  */
 public record ClusterSpec(
         OptionalInt members,
@@ -29,7 +31,8 @@ public record ClusterSpec(
         Optional<MemberMemory> memory,
         Optional<SavedCluster> from,
         Security security,
-        Optional<List<String>> memberFlags) {
+        Optional<List<String>> memberFlags,
+        Optional<SpooledFile> seed) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int DEFAULT_SIZE = 3;
@@ -68,7 +71,15 @@ public record ClusterSpec(
 
     public ClusterSpec(
             OptionalInt members, OptionalInt basePort, Optional<String> hostWhitelist, Optional<SavedCluster> from) {
-        this(members, basePort, hostWhitelist, Optional.empty(), from, Security.NONE, Optional.empty());
+        this(
+                members,
+                basePort,
+                hostWhitelist,
+                Optional.empty(),
+                from,
+                Security.NONE,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public static ClusterSpec of(int members, int basePort) {
@@ -77,19 +88,23 @@ public record ClusterSpec(
 
     /** Returns a copy that requests the given heap size, or no change if it is empty. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
-        return new ClusterSpec(members, basePort, hostWhitelist, size, from, security, memberFlags);
+        return new ClusterSpec(members, basePort, hostWhitelist, size, from, security, memberFlags, seed);
     }
 
     public ClusterSpec withBasePort(int port) {
-        return new ClusterSpec(members, OptionalInt.of(port), hostWhitelist, memory, from, security, memberFlags);
+        return new ClusterSpec(members, OptionalInt.of(port), hostWhitelist, memory, from, security, memberFlags, seed);
+    }
+
+    public ClusterSpec withSeed(Optional<SpooledFile> keys) {
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, memberFlags, keys);
     }
 
     public ClusterSpec withSecurity(Security other) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, other, memberFlags);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, other, memberFlags, seed);
     }
 
     public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, flags);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, flags, seed);
     }
 
     /**

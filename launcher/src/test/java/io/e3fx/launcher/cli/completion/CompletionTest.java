@@ -109,6 +109,7 @@ class CompletionTest {
                         "--host-whitelist",
                         "--member-flag",
                         "--members",
+                        "--seed",
                         "--memory",
                         "--unset-member-flag",
                         "--yes");

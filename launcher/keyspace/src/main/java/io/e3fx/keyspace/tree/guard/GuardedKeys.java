@@ -1,6 +1,5 @@
-package io.e3fx.app.session;
+package io.e3fx.keyspace.tree.guard;
 
-import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
@@ -123,7 +122,7 @@ final class GuardedKeys extends ForwardingReads {
         }
         isImporting = isTask
                 && guard.state() == KubernetesGuard.State.IDLE
-                && writes.stream().map(Write::value).anyMatch(KubernetesObject::isStoredByKubernetes);
+                && writes.stream().map(Write::value).anyMatch(KubernetesValues::isStoredByKubernetes);
         return Optional.empty();
     }
 }

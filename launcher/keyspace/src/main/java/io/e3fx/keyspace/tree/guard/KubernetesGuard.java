@@ -1,7 +1,5 @@
-package io.e3fx.app.session;
+package io.e3fx.keyspace.tree.guard;
 
-import io.e3fx.app.format.kubernetes.KubernetesObject;
-import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
@@ -94,7 +92,7 @@ public final class KubernetesGuard {
     /** Checks whether the key holds a Kubernetes value. Does not block. */
     public void observe(Versioned node) {
         if (isSearching()
-                && node.value().filter(KubernetesObject::isStoredByKubernetes).isPresent()) {
+                && node.value().filter(KubernetesValues::isStoredByKubernetes).isPresent()) {
             change(State.IDLE, State.GUARDING);
         }
     }
@@ -145,14 +143,6 @@ public final class KubernetesGuard {
     /** Wraps the keys so that every write is checked first. */
     public KeyAccess guard(KeyAccess keys) {
         return sampler.isEmpty() ? keys : new GuardedKeys(keys, this, false);
-    }
-
-    /** Wraps the sender so that requests that may change keys are checked first. */
-    public RawRequests guard(RawRequests sender) {
-        return request -> {
-            check(request);
-            return sender.run(request);
-        };
     }
 
     /** Returns the parent directory of each key in the request, because the key may be the start of a range. */
@@ -206,7 +196,7 @@ public final class KubernetesGuard {
 
     private Outcome sample(TreePath directory, ValueSample.Bounds bounds) throws EtcdException, InterruptedException {
         Outcome result =
-                sampler.orElseThrow().within(bounds).find(directory.prefix(), KubernetesObject::isStoredByKubernetes);
+                sampler.orElseThrow().within(bounds).find(directory.prefix(), KubernetesValues::isStoredByKubernetes);
         if (result == Outcome.FOUND) {
             change(State.IDLE, State.GUARDING);
         }

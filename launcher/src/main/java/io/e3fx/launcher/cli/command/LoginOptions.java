@@ -1,10 +1,10 @@
-package io.e3fx.launcher.cli.diagnostics;
+package io.e3fx.launcher.cli.command;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
-import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The user and TLS options of the commands that can connect to any cluster. */
-final class LoginOptions {
+public final class LoginOptions {
 
     private final CommandContext context;
 
@@ -40,24 +40,42 @@ final class LoginOptions {
             description = "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY).")
     private Optional<String> keyFile = Optional.empty();
 
-    LoginOptions(CommandContext context) {
+    public LoginOptions(CommandContext context) {
         this.context = context;
     }
 
     /** Reads the TLS files, and prompts for a missing password. */
-    ClientOptions clientOptions(Duration timeout) throws IOException {
+    public ClientOptions clientOptions(Duration timeout) throws IOException {
+        return clientOptions(timeout, Optional.empty());
+    }
+
+    /** The certificates and password of a local cluster override the variables, which may be those of another one. */
+    ClientOptions clientOptions(Duration timeout, Optional<LocalAccess> local) throws IOException {
         ClientLimits limits = ClientLimits.defaults();
         ClientOptions options =
                 ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
-        TlsFiles files = tlsFiles();
+        TlsFiles files = local.map(LocalAccess::tlsFiles)
+                .filter(TlsFiles::isConfigured)
+                .map(this::overriding)
+                .orElseGet(this::tlsFiles);
         if (files.isConfigured()) {
             options = options.withTls(files.context()).withCertificateUser(files.commonName(""));
+        }
+        if (user.isEmpty() && local.isPresent() && local.get().security().auth()) {
+            return options.withCredentials(local.get().credentials().orElseThrow());
         }
         Optional<String> login = orVariable(user, "ETCDCTL_USER");
         return login.isPresent() ? options.withCredentials(credentials(login.get())) : options;
     }
 
-    TlsFiles tlsFiles() {
+    private TlsFiles overriding(TlsFiles own) {
+        return new TlsFiles(
+                caFile.map(Path::of).or(own::trustedCa),
+                certFile.map(Path::of).or(own::certificate),
+                keyFile.map(Path::of).or(own::key));
+    }
+
+    public TlsFiles tlsFiles() {
         return new TlsFiles(
                 orVariable(caFile, "ETCDCTL_CACERT").map(Path::of),
                 orVariable(certFile, "ETCDCTL_CERT").map(Path::of),

@@ -1,4 +1,4 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.keyspace.tree.guard;
 
 import io.e3fx.client.Bytes;
 import java.util.Optional;

@@ -1,0 +1,92 @@
+package io.e3fx.app.local;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.SpooledFile;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+
+/** The file whose keys fill a new cluster. It is read before the dialog closes, so that errors can be corrected. */
+final class SeedField extends VBox {
+
+    private final PathField file;
+    private final Label note = Nodes.paragraph("", "dialog-sentence");
+    private final Latest reading;
+    private final Texts texts;
+    private Optional<SpooledFile> keys = Optional.empty();
+
+    SeedField(Window owner, Background background, Texts texts) {
+        this.texts = texts;
+        reading = new Latest(background);
+        file = new PathField("new-cluster-seed", texts);
+        file.addChooser("snapshot.open.file", () -> file.openFile(owner));
+        file.typed().textProperty().subscribe(_ -> discard());
+        note.setId("new-cluster-seed-note");
+        VBox field = RequestDialog.field(texts.get("newCluster.seed"), file);
+        field.getChildren().add(note);
+        getChildren().add(field);
+    }
+
+    boolean needsReading() {
+        return keys.isEmpty() && !file.typed().getText().isBlank();
+    }
+
+    /** Reads the file. If parts of it would be skipped, lists them instead of proceeding. */
+    void read(Runnable proceed, Consumer<String> showError) {
+        Optional<Path> path = file.path();
+        if (path.isEmpty()) {
+            showError.accept(texts.get("import.missing"));
+            return;
+        }
+        show(texts.get("newCluster.seed.reading"));
+        reading.<Runnable>run(
+                () -> {
+                    try {
+                        SpooledFile read = new SpooledFile(path.get());
+                        return () -> accept(read, proceed);
+                    } catch (InvalidFileException e) {
+                        return () -> {
+                            show("");
+                            showError.accept(e.describe(texts));
+                        };
+                    }
+                },
+                Runnable::run);
+    }
+
+    private void accept(SpooledFile read, Runnable proceed) {
+        keys = Optional.of(read);
+        String losses = String.join("\n", read.losses().describe(texts));
+        show(losses.isEmpty() ? "" : losses + "\n" + texts.get("newCluster.seed.anyway"));
+        if (losses.isEmpty()) {
+            proceed.run();
+        }
+    }
+
+    /** Hands the keys to the caller, who closes them. */
+    Optional<SpooledFile> take() {
+        Optional<SpooledFile> taken = keys;
+        keys = Optional.empty();
+        return taken;
+    }
+
+    void discard() {
+        reading.cancel();
+        take().ifPresent(SpooledFile::close);
+        show("");
+    }
+
+    private void show(String text) {
+        note.setText(text);
+        Nodes.show(note, !text.isEmpty());
+    }
+}

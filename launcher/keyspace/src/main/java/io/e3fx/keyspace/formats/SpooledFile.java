@@ -1,0 +1,130 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * The validated keys of a file of any size, sorted in temporary storage. Later changes to the file do not affect them.
+ * A failure of that storage surfaces as {@link UncheckedIOException}.
+ */
+public final class SpooledFile implements AutoCloseable {
+
+    private static final int MAX_BATCH_KEYS = 1024;
+    private static final int MAX_BATCH_BYTES = 4 << 20;
+
+    private final Spool spool = new Spool();
+    private final char separator;
+    private final Bytes start;
+    private final Losses losses;
+
+    /** Reads a file or a folder whose names are whole keys. Blocks. */
+    public SpooledFile(Path place) throws InvalidFileException {
+        this(place, "", TreePath.SLASH);
+    }
+
+    /** Reads a file or a folder, and places its keys in the directory, as the user typed it. Blocks. */
+    public SpooledFile(Path place, String directory, char separator) throws InvalidFileException {
+        this.separator = separator;
+        KeyNaming naming = new KeyNaming(false, separator);
+        Bytes prefix = naming.prefix(directory);
+        EntryCollector found = new EntryCollector(Optional.of(spool));
+        try {
+            read(place, found);
+            start = found.contents().naming() == FileContents.Naming.WHOLE
+                    ? naming.beforeWholeKeys(this::entries, prefix, naming.top(prefix))
+                    : naming.undoubled(entries(), prefix);
+            checkNames(found);
+        } catch (UncheckedIOException e) {
+            close();
+            throw new InvalidFileException(Fault.UNREADABLE, place, String.valueOf(e.getMessage()));
+        } catch (InvalidFileException e) {
+            close();
+            throw e;
+        }
+        losses = found.contents().losses();
+    }
+
+    private void read(Path place, EntryCollector found) throws InvalidFileException {
+        List<Long> before = version(place.toFile());
+        try {
+            KeyFiles.read(place, separator, found);
+        } catch (InvalidFileException | RuntimeException e) {
+            // A parser may fail in any way on a text that has changed since it was validated.
+            if (version(place.toFile()).equals(before)) {
+                throw e;
+            }
+            throw new InvalidFileException(Fault.MODIFIED, place);
+        }
+        if (!version(place.toFile()).equals(before)) {
+            throw new InvalidFileException(Fault.MODIFIED, place);
+        }
+    }
+
+    private static List<Long> version(File file) {
+        return file.isFile() ? List.of(file.length(), file.lastModified()) : List.of();
+    }
+
+    private void checkNames(EntryCollector found) throws InvalidFileException {
+        Bytes previous = null;
+        for (Spool.Item item : spool) {
+            if (item.order().equals(previous)) {
+                throw new InvalidFileException(Fault.DUPLICATE_KEY, item.order().toString(), (int) item.rank());
+            }
+            previous = item.order();
+            if (previous.isEmpty() && start.isEmpty()) {
+                found.lose(Loss.NAME, previous.toString());
+            }
+        }
+        if (previous == null) {
+            found.lose(Loss.NO_KEYS, "");
+        }
+    }
+
+    private Stream<FileEntry> entries() {
+        return StreamSupport.stream(spool.spliterator(), false).map(Spool.Item::entry);
+    }
+
+    public Losses losses() {
+        return losses;
+    }
+
+    /** Returns the keys in order, in batches that are small enough for a plan. */
+    public Iterable<List<KeyRow>> batches(Instant now) {
+        return () -> {
+            Iterator<Spool.Item> items = spool.iterator();
+            return Stream.generate(() -> nextBatch(items, now))
+                    .takeWhile(batch -> !batch.isEmpty())
+                    .iterator();
+        };
+    }
+
+    private List<KeyRow> nextBatch(Iterator<Spool.Item> items, Instant now) {
+        List<KeyRow> batch = new ArrayList<>();
+        for (long bytes = 0; items.hasNext() && batch.size() < MAX_BATCH_KEYS && bytes < MAX_BATCH_BYTES; ) {
+            FileEntry entry = items.next().entry();
+            TreePath path = TreePath.of(start.concat(entry.name()), separator);
+            if (!path.isRoot()) {
+                batch.add(KeyNaming.node(path, entry, now));
+                bytes += entry.value().size();
+            }
+        }
+        return batch;
+    }
+
+    @Override
+    public void close() {
+        spool.close();
+    }
+}

@@ -1,0 +1,46 @@
+package io.e3fx.keyspace.tree.guard;
+
+import io.e3fx.client.Bytes;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/** Recognizes the values that the API server writes, without decoding them. */
+final class KubernetesValues {
+
+    /** The magic bytes, and the tag of the field that names the kind. */
+    private static final Bytes PROTOBUF_START = Bytes.of("k8s\0\n");
+
+    private static final Bytes JSON_START = Bytes.of("{\"");
+    private static final Bytes CBOR_START = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private KubernetesValues() {}
+
+    static boolean isStoredByKubernetes(Bytes value) {
+        return value.startsWith(PROTOBUF_START)
+                || EncryptedValue.of(value).isPresent()
+                || (value.startsWith(CBOR_START)
+                        && Stream.of("apiVersion", "metadata", "uid").allMatch(value.text()::contains))
+                || (value.startsWith(JSON_START) && value.text().contains("\"uid\":\"") && isObject(value));
+    }
+
+    /** A manifest that another application has stored is not compact, or has no UID. */
+    private static boolean isObject(Bytes json) {
+        Set<String> missing = new HashSet<>(Set.of("/apiVersion", "/kind", "/metadata/uid"));
+        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json.toArray())) {
+            while (!missing.isEmpty() && in.nextValue() != null) {
+                if (in.streamReadContext().getNestingDepth() <= 2) {
+                    missing.remove(in.streamReadContext().pathAsPointer().toString());
+                }
+            }
+            return missing.isEmpty();
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+}

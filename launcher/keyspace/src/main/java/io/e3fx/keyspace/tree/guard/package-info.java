@@ -1,0 +1,5 @@
+/** Protects the data of Kubernetes from writes. */
+@NullMarked
+package io.e3fx.keyspace.tree.guard;
+
+import org.jspecify.annotations.NullMarked;

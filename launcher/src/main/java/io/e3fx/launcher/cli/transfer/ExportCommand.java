@@ -1,0 +1,176 @@
+package io.e3fx.launcher.cli.transfer;
+
+import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.Export;
+import io.e3fx.keyspace.formats.ExportAdapter;
+import io.e3fx.keyspace.formats.ExportSource;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.launcher.cli.command.ClusterArgument;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.TargetOptions;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
+import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx export}: writes the keys of one revision to a file. */
+@Command(
+        name = "export",
+        description = {
+            "Export v3 keys to a file or folder.",
+            "All keys are read at one revision. The file appears only when it is complete."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  e3fx export config.yaml --prefix /app",
+            "  e3fx export keys.json --endpoints 10.0.0.1:2379 --user root"
+        })
+public final class ExportCommand implements Callable<Integer> {
+
+    private static final List<Loss> OMITTED_KEYS =
+            List.of(Loss.UNREADABLE, Loss.BYTES, Loss.NAME_TAKEN, Loss.OWN_VALUE);
+    private static final String FORMATS = "nested-json, flat-json, yaml, env, properties, csv, etcdctl or folder";
+
+    private final CommandContext context;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "Output file; prompts before overwriting.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final TargetOptions options;
+
+    @Mixin
+    private final YesOption yes = new YesOption();
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "Directory to export, with names relative to it (default: all keys, with whole names).")
+    private String prefix = "";
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = {
+                "One of " + FORMATS + ".",
+                "The default follows the file's name; for .json, it is the first that keeps every key."
+            })
+    private Optional<String> format = Optional.empty();
+
+    @Option(
+            names = "--partial",
+            description = "Write the file even if it lacks keys that are unreadable or do not fit the format.")
+    private boolean mayOmit;
+
+    public ExportCommand(CommandContext context) {
+        this.context = context;
+        options = new TargetOptions(context);
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        FileFormat wanted = wantedFormat();
+        Target target = options.resolve(cluster.name());
+        checkFile(wanted);
+        char separator = options.separator();
+        Bytes start = new KeyNaming(false, separator).prefix(prefix);
+        try (V3Client client = target.connect();
+                ExportSource source = ExportSource.below(start, separator, this::progress)) {
+            long revision = source.read(client.keys()).orElse(0);
+            context.progress("");
+            try (Export export = format.isEmpty() && wanted == FileFormat.NESTED_JSON
+                    ? ExportAdapter.fitEveryKey(source, separator, FileFormat.FLAT_JSON)
+                    : ExportAdapter.fit(source, wanted, separator)) {
+                write(export);
+                context.print(List.of(String.format(
+                        Locale.ROOT,
+                        "Exported %,d %s of %s at revision %d to %s (%s)",
+                        export.keyCount(),
+                        export.keyCount() == 1 ? "key" : "keys",
+                        target.name(),
+                        revision,
+                        file,
+                        name(export.format()))));
+            }
+            return ExitCode.OK;
+        } catch (EtcdException e) {
+            throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
+        } catch (IOException e) {
+            throw failed(ClusterException.reason(e));
+        } catch (UncheckedIOException | InvalidPathException e) {
+            throw failed(FailureText.of(e));
+        }
+    }
+
+    private FileFormat wantedFormat() {
+        Optional<FileFormat> found = format.isEmpty()
+                ? FileFormat.ofName(String.valueOf(file.getFileName()))
+                : Stream.of(FileFormat.values())
+                        .filter(each -> name(each).equalsIgnoreCase(format.get()))
+                        .findFirst();
+        return found.orElseThrow(() -> options.invalid("unknown format: pass --format with one of " + FORMATS));
+    }
+
+    private static String name(FileFormat format) {
+        return format.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private void checkFile(FileFormat wanted) throws CommandFailure, IOException {
+        if (wanted != FileFormat.FOLDER && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            yes.confirm(context, "the contents of " + file);
+        } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+                || file.toString().equals("-")) {
+            throw failed("cannot replace " + file + ": specify a regular file or a new folder");
+        } else if (!Files.isDirectory(file.resolveSibling("."))) {
+            throw failed("the directory of " + file + " does not exist");
+        }
+    }
+
+    private void write(Export export) throws CommandFailure, IOException {
+        export.losses().describe(ENGLISH).forEach(context::warn);
+        if (!mayOmit && OMITTED_KEYS.stream().anyMatch(export.losses().counts()::containsKey)) {
+            throw failed("the file would be incomplete: change --prefix or --format, or accept this with --partial");
+        }
+        try (Interruption _ = new Interruption()) {
+            export.write(file, _ -> {});
+        }
+    }
+
+    private void progress(int count) {
+        if (count % 1_000 == 0) {
+            context.progress(String.format(Locale.ROOT, "Read %,d keys", count));
+        }
+    }
+
+    private static CommandFailure failed(String reason) {
+        return new CommandFailure(ExitCode.FAILED, "nothing was exported: " + reason);
+    }
+}

@@ -1,0 +1,206 @@
+package io.e3fx.launcher.cli.transfer;
+
+import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.ValueSample;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.cli.command.ClusterArgument;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.TargetOptions;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
+import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.transfer.FileImport;
+import io.e3fx.launcher.transfer.TransferTexts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx import}: validates a file, plans all of it, and only then writes. */
+@Command(
+        name = "import",
+        description = {
+            "Import v3 keys from a file or folder of any size.",
+            "An invalid file imports nothing. Replacing keys needs confirmation."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  e3fx import config.yaml --prefix /app --dry-run",
+            "  e3fx import keys.csv --endpoints 10.0.0.1:2379 --user root --yes"
+        })
+public final class ImportCommand implements Callable<Integer> {
+
+    private static final int MAX_SHOWN_FAILURES = 10;
+
+    private final CommandContext context;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "JSON, YAML, .env, properties or CSV file, or a folder with one file per key.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final TargetOptions options;
+
+    @Mixin
+    private final YesOption yes = new YesOption();
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "Directory to import into (default: the names in the file are the keys).")
+    private String prefix = "";
+
+    @Option(names = "--dry-run", description = "Print the keys to create and update, and write nothing.")
+    private boolean isDryRun;
+
+    @Option(names = "--allow-kubernetes", description = "Write even if Kubernetes uses the cluster.")
+    private boolean allowsKubernetes;
+
+    private final List<TreePath> samples = new ArrayList<>();
+    private KeyTally planned = KeyTally.NONE;
+    private KeyTally applied = KeyTally.NONE;
+    private int sameCount;
+    private int detachedCount;
+    private int failedCount;
+
+    public ImportCommand(CommandContext context) {
+        this.context = context;
+        options = new TargetOptions(context);
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        Target target = options.resolve(cluster.name());
+        try (SpooledFile keys = new SpooledFile(file, prefix, options.separator());
+                V3Client client = target.connect()) {
+            keys.losses().describe(ENGLISH).forEach(context::warn);
+            FileImport run = new FileImport(keys, client, () -> false);
+            preview(run, client, target);
+            if (!isDryRun) {
+                int count = planned.count(KeyTally.Effect.UPDATE);
+                if (count > 0) {
+                    yes.confirm(
+                            context, "the current " + (count == 1 ? "value of 1 key" : "values of " + count + " keys"));
+                }
+                apply(run);
+            }
+            return ExitCode.OK;
+        } catch (InvalidFileException e) {
+            throw rejected(e.describe(ENGLISH));
+        } catch (EtcdException | UncheckedIOException e) {
+            throw rejected(FailureText.of(e));
+        }
+    }
+
+    private void preview(FileImport run, V3Client client, Target target)
+            throws EtcdException, InterruptedException, CommandFailure {
+        KubernetesGuard guard = new KubernetesGuard(
+                allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
+        WritableKeys writable = client.accounts().writableKeys();
+        run.preview(plan -> {
+            planned = planned.and(plan.tally());
+            detachedCount += plan.detachedCount();
+            samples.add(client.keys().locate(plan.puts().getFirst().target()));
+            for (PlanItem<KeyEntry> item : plan.puts()) {
+                item.existing().ifPresent(guard::observe);
+                preview(item, writable);
+            }
+        });
+        if (failedCount > 0) {
+            throw rejected("this user may not read or write " + failedCount + " of the keys");
+        }
+        context.print(List.of(
+                "Plan for " + target.name() + ": " + planned.planned(ENGLISH).toLowerCase(Locale.ROOT)
+                        + String.format(Locale.ROOT, "; %,d unchanged", sameCount)));
+        if (detachedCount > 0) {
+            context.warn(detachedCount + " of the keys will be detached from their leases");
+        }
+        try {
+            guard.check(samples, List.of());
+        } catch (EtcdException e) {
+            if (guard.state() != KubernetesGuard.State.GUARDING) {
+                throw e;
+            }
+            throw rejected(
+                    "Kubernetes uses this cluster, and direct writes can break it: pass --allow-kubernetes to write anyway");
+        }
+    }
+
+    private void preview(PlanItem<KeyEntry> item, WritableKeys writable) {
+        if (item.place() == PlanItem.TargetState.SAME) {
+            sameCount++;
+        } else if (item.blocker().isPresent() || !writable.contains(item.target())) {
+            fail(item.target().bytes() + ": permission denied");
+        } else if (isDryRun) {
+            context.print(List.of((item.existing().isPresent() ? "update " : "create ")
+                    + item.target().bytes()));
+        }
+    }
+
+    private void apply(FileImport run) throws CommandFailure {
+        try (Interruption _ = new Interruption()) {
+            boolean isComplete = write(run);
+            context.progress("");
+            context.print(List.of(applied.done(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed")));
+            if (!isComplete) {
+                throw new CommandFailure(
+                        ExitCode.FAILED, "the import is incomplete: --dry-run lists the remaining keys");
+            }
+        }
+    }
+
+    private boolean write(FileImport run) {
+        try {
+            return run.apply(
+                    batch -> {
+                        applied = applied.and(batch);
+                        context.progress(applied.done(ENGLISH));
+                    },
+                    failure -> fail(TransferTexts.describe(failure)));
+        } catch (EtcdException | UncheckedIOException e) {
+            context.warn(FailureText.of(e));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private void fail(String message) {
+        if (failedCount++ <= MAX_SHOWN_FAILURES) {
+            context.progress("");
+            context.warn(failedCount > MAX_SHOWN_FAILURES ? "further failures are not shown" : message);
+        }
+    }
+
+    private static CommandFailure rejected(String reason) {
+        return new CommandFailure(ExitCode.FAILED, "nothing was imported: " + reason);
+    }
+}

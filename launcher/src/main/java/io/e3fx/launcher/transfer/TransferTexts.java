@@ -1,0 +1,32 @@
+package io.e3fx.launcher.transfer;
+
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.keyspace.task.Messages;
+import io.e3fx.keyspace.task.TaskFailure;
+import java.text.MessageFormat;
+import java.util.Locale;
+import java.util.ResourceBundle;
+
+/** The texts about files and plans, which the command line shares with the app. */
+public final class TransferTexts {
+
+    public static final String BUNDLE = "io.e3fx.launcher.transfer.transfer";
+
+    public static final Messages ENGLISH = (name, arguments) -> new MessageFormat(
+                    ResourceBundle.getBundle(BUNDLE, Locale.ROOT).getString(name), Locale.ROOT)
+            .format(arguments);
+
+    private TransferTexts() {}
+
+    /** Explains why a key was not imported. */
+    public static String describe(TaskFailure failure) {
+        return failure.key().bytes() + ": "
+                + switch (failure) {
+                    case TaskFailure.Failed failed -> FailureText.of(failed.failure());
+                    case TaskFailure.Unknown _ -> "no response, so it may have been written";
+                    case TaskFailure.Blocked _ -> "permission denied";
+                    case TaskFailure.Expired _ -> "expired before it was written";
+                    default -> "skipped, because another client changed it during the import";
+                };
+    }
+}

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.settings;
 
+import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     private SettingsJson() {}
 
@@ -47,7 +48,7 @@ final class SettingsJson {
                         .with("keys", keys(marked.bookmarks()))
                         .with("watchedKeys", keys(marked.watched()))));
         JsonObject json = JsonObject.EMPTY
-                .with("version", VERSION)
+                .with("version", version(clusters))
                 .with("appearance", settings.preferences().appearance().name())
                 .with("zoomPercent", settings.preferences().zoomPercent())
                 .with("language", settings.preferences().language().name())
@@ -75,6 +76,16 @@ final class SettingsJson {
                         .with("maximized", at.isMaximized()))
                 .orElse(json)
                 .toString();
+    }
+
+    /** Format 3 only adds fields. It is used once one is set, so that earlier releases do not save the file without it. */
+    private static int version(KnownClusters clusters) {
+        boolean hasNewFields = Stream.concat(clusters.connections().stream(), clusters.open().stream())
+                .map(Connection::form)
+                .anyMatch(form -> !form.command().isEmpty()
+                        || !form.metrics().isEmpty()
+                        || form.files().location() != ConnectForm.Location.LOCAL);
+        return hasNewFields ? VERSION : 2;
     }
 
     private static List<JsonObject> json(List<Connection> connections) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsFileTest {
@@ -160,7 +161,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":3}", "{\"version\":3,\"appearance\":\"SEPIA\"}"})
+    @ValueSource(strings = {"{\"version\":4}", "{\"version\":4,\"appearance\":\"SEPIA\"}"})
     void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults());
@@ -175,9 +176,23 @@ class SettingsFileTest {
 
     @Test
     void productionMarksInSettingsOfANewerFormatStillApply() throws IOException {
-        Files.writeString(folder.resolve("settings.json"), "{\"version\":3,\"production\":[\"a\"]}");
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":4,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder).load().settings().clusters().production())
                 .containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connections,user,2", "connections,command,3", "connections,tlsFiles,3", "open,metrics,3"})
+    void usesFormat3OnlyForFieldsThatFormat2WouldDrop(String list, String field, int version) throws IOException {
+        Settings settings = SettingsJson.parse("{'version':2,'%s':[{'addresses':'a:1','ssh':'h','%s':'sudo'}]}"
+                .formatted(list, field)
+                .replace('\'', '"'));
+        SettingsFile file = new SettingsFile(folder);
+        file.save(settings);
+
+        assertThat(folder.resolve("settings.json")).content().contains("\"version\":" + version);
+        assertThat(file.newerFile()).isEmpty();
+        assertThat(file.load().settings()).isEqualTo(settings);
     }
 
     @Test

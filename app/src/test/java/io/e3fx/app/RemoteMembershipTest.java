@@ -84,6 +84,27 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
+    void voterWithNewUrlCountsAsDownUntilItRestarts() {
+        show(3);
+        begin("UPDATE", 2);
+        driver.enter("#membership-urls", URL);
+        confirm();
+
+        begin("UPDATE", 1);
+        driver.enter("#membership-urls", URL + "1");
+        expectBlocked("could lose the quorum");
+        expect("with the new peer URLs: m3");
+
+        cluster.member("m3").kill();
+        driver.advance(Duration.ofSeconds(5));
+        cluster.member("m3").start();
+        driver.advance(Duration.ofSeconds(5));
+        expect("Now: 3 of 3 voters healthy");
+        confirm();
+        assertThat(sent("MemberUpdate")).isEqualTo(2);
+    }
+
+    @Test
     void rejectsUrlThatIsTakenInvalidOrRisksQuorum() {
         show(2);
         begin("UPDATE", 0);

@@ -10,8 +10,10 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -53,6 +55,7 @@ public final class MembershipActions {
     private final Controls ui;
     private final MembersViewModel model;
     private final JoinFlags flags;
+    private final Set<String> moved = new HashSet<>();
     private final ObservableValue<Boolean> isRemote;
     private final ObservableValue<Optional<String>> denial;
 
@@ -64,6 +67,12 @@ public final class MembershipActions {
         BooleanProperty hasRemoteMembers = new SimpleBooleanProperty();
         page.scope().watch(model.cardsProperty(), cards -> hasRemoteMembers.set(!cards.isEmpty() && !model.isLocal()));
         isRemote = hasRemoteMembers;
+        page.scope()
+                .watch(
+                        model.clusterProperty(),
+                        cluster -> cluster.members().stream()
+                                .filter(member -> member.observedState() == ObservedMember.ObservedState.DOWN)
+                                .forEach(member -> moved.remove(member.id())));
         denial = page.availability()
                 .denial(Need.MAINTAIN)
                 .map(reason -> page.session().membership().isPresent() ? reason : Optional.of(ui.text("v2")));
@@ -129,7 +138,7 @@ public final class MembershipActions {
                                     each.isLearner()))
                             .toList());
         } else if (page.safeguard().allows(Need.MAINTAIN)) {
-            new MembershipDialog(page, action, member, model.clusterProperty(), flags).show();
+            new MembershipDialog(page, action, member, model.clusterProperty(), flags, moved).show();
         }
     }
 }

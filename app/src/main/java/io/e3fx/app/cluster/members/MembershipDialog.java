@@ -20,6 +20,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -37,6 +38,7 @@ final class MembershipDialog extends RequestDialog {
     private final Optional<ObservedMember> member;
     private final ObservableValue<ObservedCluster> cluster;
     private final JoinFlags flags;
+    private final Set<String> moved;
     private final TextField name;
     private final TextField urls;
     private final CheckBox learner;
@@ -51,7 +53,8 @@ final class MembershipDialog extends RequestDialog {
             Action kind,
             Optional<ObservedMember> member,
             ObservableValue<ObservedCluster> cluster,
-            JoinFlags flags) {
+            JoinFlags flags,
+            Set<String> moved) {
         super(
                 page.host().window(),
                 kind.icon,
@@ -63,6 +66,7 @@ final class MembershipDialog extends RequestDialog {
         this.member = member;
         this.cluster = cluster;
         this.flags = flags;
+        this.moved = moved;
         ui = page.controls("membership");
         name = new TextField(member.map(ObservedMember::name).orElse(""));
         urls = new TextField(
@@ -133,7 +137,7 @@ final class MembershipDialog extends RequestDialog {
             case REMOVE -> new MemberChange.Remove(id);
             case FLAGS -> throw new IllegalStateException("not a change");
         };
-        return new MembershipPlan(change, cluster.getValue(), Set.of());
+        return new MembershipPlan(change, cluster.getValue(), Set.copyOf(moved), Set.of());
     }
 
     private void preview() {
@@ -143,8 +147,13 @@ final class MembershipDialog extends RequestDialog {
         MembershipPlan plan = plan();
         quorum.setText(describe("before", plan.before()) + "\n" + describe("after", plan.after()));
         boolean removes = kind == Action.REMOVE && plan.obstacle().isEmpty();
+        String movedNames = plan.cluster().voters().stream()
+                .filter(voter -> moved.contains(voter.id()))
+                .map(ObservedMember::name)
+                .collect(Collectors.joining(", "));
         caution.setText(ui.texts()
                 .join(
+                        movedNames.isEmpty() ? "" : ui.text("moved", movedNames),
                         plan.cluster().hasUnreachable() ? ui.text("unreachable") : "",
                         removes && plan.target().equals(plan.cluster().reportedLeader()) ? ui.text("leader") : "",
                         removes
@@ -182,14 +191,14 @@ final class MembershipDialog extends RequestDialog {
                 .background()
                 .request(
                         () -> membership.apply(plan, () -> isClosed),
-                        outcome -> finish(plan.change(), typed, outcome),
+                        outcome -> finish(plan, typed, outcome),
                         failure -> fail(
                                 failure.is(Reason.OUTCOME_UNKNOWN) || failure.is(Reason.PERMISSION_DENIED)
                                         ? ui.text("failed." + failure.reason())
                                         : page.describe(failure)));
     }
 
-    private void finish(MemberChange change, String typed, Outcome outcome) {
+    private void finish(MembershipPlan plan, String typed, Outcome outcome) {
         switch (outcome) {
             case Outcome.Unhealthy _ -> fail(ui.text("unhealthy"));
             case Outcome.NotSent(MembershipPlan current) ->
@@ -201,7 +210,9 @@ final class MembershipDialog extends RequestDialog {
                 close();
                 page.host().toast(ui.text(kind + ".done", typed));
                 if (kind == Action.ADD) {
-                    flags.show(change.peerUrls(), members);
+                    flags.show(plan.change().peerUrls(), members);
+                } else if (kind == Action.UPDATE && !plan.after().equals(plan.before())) {
+                    moved.add(plan.change().id());
                 }
             }
         }

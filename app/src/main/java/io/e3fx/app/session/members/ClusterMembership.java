@@ -57,11 +57,11 @@ public final class ClusterMembership {
         if (cluster.failure().isPresent()) {
             throw cluster.failure().get();
         }
-        MembershipPlan polled = new MembershipPlan(change, cluster, Set.of());
+        MembershipPlan polled = new MembershipPlan(change, cluster, confirmed.moved(), Set.of());
         Set<String> stalled = FanOut.poll(client.calls().scheduler(), polled.receivers(), this::idIfStalled).stream()
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-        MembershipPlan plan = new MembershipPlan(change, cluster, stalled);
+        MembershipPlan plan = new MembershipPlan(change, cluster, confirmed.moved(), stalled);
         if (plan.obstacle().isPresent() || !polled.after().equals(confirmed.after())) {
             return new Outcome.NotSent(plan);
         }

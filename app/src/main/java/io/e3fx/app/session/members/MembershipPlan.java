@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 /**
  * What a change would do to the quorum, and whether it may be made.
  *
+ * @param moved the IDs of voters that have not restarted since they gave up a peer URL. They look healthy, but may
+ *     depend on connections that cannot be reopened.
  * @param stalled the IDs of members that report a leader, but have failed a linearizable read
  */
-public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<String> stalled) {
+public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<String> moved, Set<String> stalled) {
 
     /** A voter whose state is unknown does not count as healthy. */
     public record Quorum(int voters, int healthy) {
@@ -57,13 +59,13 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
 
     public Quorum before() {
         return new Quorum(cluster.voters().size(), (int)
-                cluster.voters().stream().filter(this::isHealthy).count());
+                cluster.voters().stream().filter(this::counts).count());
     }
 
     /** A new voter counts as down, and so does one that gives up a URL at which other voters may reach it. */
     public Quorum after() {
         Quorum now = before();
-        int healthy = targetIs(this::isHealthy) ? 1 : 0;
+        int healthy = targetIs(this::counts) ? 1 : 0;
         boolean isVoter = targetIs(member -> !member.isLearner());
         return switch (change) {
             case MemberChange.Add add -> add.isLearner() ? now : now.plus(1, 0);
@@ -105,6 +107,10 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
             case NEEDS_LEARNER -> change instanceof MemberChange.Add add && !add.isLearner() && after().tolerance() < 0;
             case LOSES_QUORUM -> (isPromotion || targetIs(member -> !member.isLearner())) && after().tolerance() < 0;
         };
+    }
+
+    private boolean counts(ObservedMember member) {
+        return isHealthy(member) && !moved.contains(member.id());
     }
 
     private boolean dropsUrl() {

@@ -181,7 +181,7 @@ final class Node implements AutoCloseable {
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
         V2Api v2 = new V2Api(
                 member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT, token::isPresentedBy);
-        MetricsApi metrics = new MetricsApi(member, hub::watchers);
+        MetricsApi metrics = new MetricsApi(member, hub::watchers, feed::watchers);
         List<Api> apis =
                 List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
 

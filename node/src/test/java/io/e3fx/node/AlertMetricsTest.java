@@ -36,6 +36,7 @@ class AlertMetricsTest {
                             "\netcd_mvcc_delete_total 1.0\n",
                             "\netcd_mvcc_txn_total 1.0\n",
                             "\netcd_debugging_mvcc_keys_total 2.0\n",
+                            "\netcd_debugging_mvcc_watcher_total 0.0\n",
                             "\ngrpc_server_handling_seconds_bucket{grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\","
                                     + "grpc_type=\"unary\",le=\"+Inf\"} 2\n")
                     .containsPattern("\netcd_disk_backend_commit_duration_seconds_count [1-9]")

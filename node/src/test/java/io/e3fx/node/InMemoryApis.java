@@ -53,7 +53,8 @@ public final class InMemoryApis {
         AdminToken token = new AdminToken(InMemoryNode.TOKEN);
         V2Api v2 = new V2Api(member, changes(member), hub, offer, limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
-        return List.of(new AdminEndpoint(member, faults, guard), v2, new MetricsApi(member, hub::watchers));
+        return List.of(
+                new AdminEndpoint(member, faults, guard), v2, new MetricsApi(member, hub::watchers, feed::watchers));
     }
 
     public Rpcs grpc(ServedMember member, LeaseTimes leases, V3Limits limits, AuthSettings auth) {

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param check the short name of the check
  * @param what a description of the result
- * @param remedy the suggested fix, or empty if no action is needed
+ * @param remedy the suggested fix, if any
  */
 public record MachineFinding(String check, Verdict verdict, String what, Optional<String> remedy) {
 

@@ -57,7 +57,7 @@ public record Observations(
                         members(),
                         lag(),
                         elections(),
-                        performance(),
+                        performance(_ -> true),
                         versions(),
                         certificates(),
                         unchecked())
@@ -209,11 +209,13 @@ public record Observations(
         return count < FREQUENT_ELECTIONS ? Stream.empty() : Stream.of(new Finding.FrequentElections(count));
     }
 
-    private Stream<Finding> performance() {
+    /** Returns the findings in the metrics of the selected members. */
+    public Stream<Finding> performance(Predicate<ObservedMember> selected) {
         List<ObservedMember> running = cluster.members().stream()
                 .filter(member -> member.observedState() != ObservedState.DOWN && !causes.containsKey(member.name()))
                 .toList();
         List<Thresholds> measured = running.stream()
+                .filter(selected)
                 .flatMap(member -> facts(member).stream().map(known -> new Thresholds(member.name(), known.metrics())))
                 .filter(member -> member.window().isCurrent(now))
                 .toList();

@@ -58,6 +58,15 @@ class ThresholdsTest {
     }
 
     @Test
+    void reportsRepeatedSlowApplies() {
+        scrape("etcd_server_slow_apply_total 7");
+        scrape("etcd_server_slow_apply_total 10");
+
+        assertThat(check(Signal.SLOW_APPLIES))
+                .contains(new Finding.Slow(Signal.SLOW_APPLIES, List.of("m1"), 0.3, Finding.Severity.WARNING));
+    }
+
+    @Test
     void reportsSlowWatchersOnlyIfTheyPersist() {
         for (int i = 1; i <= 3; i++) {
             scrape("etcd_debugging_mvcc_slow_watcher_total 2");

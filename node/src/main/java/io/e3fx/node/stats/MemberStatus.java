@@ -16,7 +16,7 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      * @param quotaBytes the size at which the NOSPACE alarm is raised
      * @param keys the number of keys at the current revision
      */
-    public record Mvcc(long revision, long bytes, long quotaBytes, long keys) {}
+    public record Mvcc(long revision, long bytes, long quotaBytes, long keys, int watchers) {}
 
     /**
      * The member's identity and versions.

@@ -135,6 +135,7 @@ final class MemberStatusMetrics {
                 "The effective quota of the v3 keys and their history.",
                 mvcc.quotaBytes());
         gauge("etcd_debugging_mvcc_keys_total", "The number of v3 keys.", mvcc.keys());
+        gauge("etcd_debugging_mvcc_watcher_total", "The number of v3 watchers.", mvcc.watchers());
     }
 
     private static List<MemberStatus.Operation> of(MemberStatus.Store store, MemberStatus.Kind kind) {

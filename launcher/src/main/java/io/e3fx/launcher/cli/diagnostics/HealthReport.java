@@ -2,6 +2,8 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
@@ -20,6 +22,7 @@ import io.e3fx.launcher.health.Signal;
 import java.text.MessageFormat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,14 +52,16 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
                     .forEach(member -> Optional.ofNullable(seen.facts().get(member.id()))
                             .map(MemberFacts::metrics)
                             .filter(metrics -> metrics.isCurrent(seen.now()))
-                            .ifPresent(metrics ->
-                                    rows.add(MachineFinding.ok("metrics", member.name() + ": " + readings(metrics)))));
+                            .ifPresent(metrics -> rows.add(row(seen, member, metrics))));
             if (checksConsistency) {
                 step = "consistency";
                 rows.add(row(new ConsistencyCheck(client.maintenance(), seen.cluster()).run()));
             }
         } catch (EtcdException failure) {
-            rows.add(MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy")));
+            rows.add(
+                    step.equals("connection") && failure.is(Reason.NO_QUORUM)
+                            ? MachineFinding.fail("noQuorum", text("health.noQuorum"), text("noQuorum.remedy"))
+                            : MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy")));
         }
         if (rows.stream().allMatch(row -> row.verdict() == Verdict.OK)) {
             rows.add(MachineFinding.ok("health", "No problems found"));
@@ -72,6 +77,14 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
             case INFO -> Verdict.OK;
         };
         return new MachineFinding(text.cause(), verdict, text.title(), Optional.of(text.remedy()));
+    }
+
+    private MachineFinding row(Observations seen, ObservedMember member, MetricsWindow metrics) {
+        Verdict verdict = seen.performance(member::equals)
+                .min(Comparator.comparing(Finding::severity))
+                .map(worst -> row(worst).verdict())
+                .orElse(Verdict.OK);
+        return new MachineFinding("metrics", verdict, member.name() + ": " + readings(metrics), Optional.empty());
     }
 
     private static String readings(MetricsWindow metrics) {

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.MachineFinding;
@@ -24,6 +25,7 @@ class HealthReportTest {
     private final TestKit kit = new TestKit();
 
     private final TestCluster cluster = kit.cluster(3);
+    private ClientOptions options = kit.options();
     private Optional<Endpoint> metricsUrl = Optional.empty();
 
     @Test
@@ -43,6 +45,8 @@ class HealthReportTest {
 
         assertThat(examine())
                 .contains("FAIL Slow disk on m2: WAL fsync p99 is 2,038 ms")
+                .anyMatch(row -> row.startsWith("OK m1: "))
+                .anyMatch(row -> row.startsWith("FAIL m2: fsync"))
                 .doesNotContain("OK No problems found");
     }
 
@@ -80,6 +84,16 @@ class HealthReportTest {
         assertThat(examine()).singleElement().asString().startsWith("FAIL");
     }
 
+    @Test
+    void blamesTheQuorumIfItPreventsSigningIn() throws Exception {
+        options = options.withCredentials(cluster.addUser("alice", "/"));
+        cluster.enableAuth();
+        cluster.member("m2").kill();
+        cluster.member("m3").kill();
+
+        assertThat(examine()).containsExactly("FAIL No quorum among the members that respond");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -94,7 +108,7 @@ class HealthReportTest {
     }
 
     private List<String> examine() throws Exception {
-        HealthReport report = new HealthReport(kit.options(), metricsUrl, Optional.empty());
+        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty());
         Future<List<MachineFinding>> rows = kit.clock()
                 .submit(() -> report.examine(cluster.endpoints().subList(0, 1), Duration.ofSeconds(6), true));
         kit.clock().advance(Duration.ofMinutes(1));

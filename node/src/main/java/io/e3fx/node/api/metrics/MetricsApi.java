@@ -13,15 +13,11 @@ public final class MetricsApi implements Api {
     private final MetricsEndpoint metrics;
     private final DebugVars debugVars;
 
-    /**
-     * Creates the monitoring API of {@code member}.
-     *
-     * @param watchers supplies the current number of watchers
-     */
-    public MetricsApi(ServedMember member, IntSupplier watchers) {
+    /** The suppliers give the current numbers of watchers. */
+    public MetricsApi(ServedMember member, IntSupplier v2Watchers, IntSupplier v3Watchers) {
         version = new VersionEndpoint(member.consensus());
         health = new HealthEndpoints(member);
-        metrics = new MetricsEndpoint(member, watchers);
+        metrics = new MetricsEndpoint(member, v2Watchers, v3Watchers);
         debugVars = new DebugVars(member);
     }
 

@@ -23,11 +23,13 @@ import java.util.function.IntSupplier;
 /** Serves {@code /metrics} in the Prometheus text format. Thread-safe. */
 final class MetricsEndpoint {
     private final ServedMember member;
-    private final IntSupplier watchers;
+    private final IntSupplier v2Watchers;
+    private final IntSupplier v3Watchers;
 
-    MetricsEndpoint(ServedMember member, IntSupplier watchers) {
+    MetricsEndpoint(ServedMember member, IntSupplier v2Watchers, IntSupplier v3Watchers) {
         this.member = member;
-        this.watchers = watchers;
+        this.v2Watchers = v2Watchers;
+        this.v3Watchers = v3Watchers;
     }
 
     void respond(ServerExchange exchange) {
@@ -58,7 +60,8 @@ final class MetricsEndpoint {
                         v3.revision(),
                         v3.bytes(),
                         applied.state().v3QuotaBytes(),
-                        v3.keyspace().live().size()));
+                        v3.keyspace().live().size(),
+                        v3Watchers.getAsInt()));
     }
 
     private MemberStatus.Raft raft() {
@@ -94,7 +97,7 @@ final class MetricsEndpoint {
                 store.files(),
                 store.bytes(),
                 store.history().bytes(),
-                watchers.getAsInt(),
+                v2Watchers.getAsInt(),
                 operations);
     }
 

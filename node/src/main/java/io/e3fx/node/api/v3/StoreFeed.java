@@ -86,8 +86,12 @@ public final class StoreFeed implements StateListener {
 
     /** Returns whether the watcher limit has been reached. */
     boolean isFull() {
+        return watchers() >= MAX_WATCHERS;
+    }
+
+    public int watchers() {
         synchronized (watchers) {
-            return watchers.size() >= MAX_WATCHERS;
+            return watchers.size();
         }
     }
 

@@ -213,7 +213,9 @@ public final class KnownCluster {
                 && folder.toFile().getTotalSpace() > 0;
         for (ClusterStatus.ObservedMember member : observed.members()) {
             if (member.state() instanceof ProcessState.Up) {
-                Optional<SpaceQuota> quota = new MemberAdmin(member.member(), QUICK).quota();
+                Optional<SpaceQuota> quota = new MemberAdmin(
+                                member.member(), observed.layout().access().withHandshake(QUICK))
+                        .quota();
                 if (quota.isPresent()) {
                     return new StorageStatus(name(), quota, isDiskFull);
                 }

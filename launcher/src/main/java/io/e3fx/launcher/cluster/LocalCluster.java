@@ -86,7 +86,8 @@ public final class LocalCluster implements AutoCloseable {
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
-        ClientOptions options = layout.access().guestOptions().withLimits(HEALTH_LIMITS);
+        ClientOptions options =
+                layout.access().guestOptions().withLimits(layout.access().withHandshake(HEALTH_LIMITS));
         // Bind the port now: it is the last step that can fail, and nothing needs to be closed yet.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), options);

@@ -47,6 +47,7 @@ class SecureClusterIT {
             for (String api : List.of("2", "3")) {
                 run("bench", "--api", api, "-l", "get", "-n", "1", "--rounds", "1", "--time", "100ms");
             }
+            run("du");
             run("add");
             assertThat(run("ps", "--json") + run("eject") + run("logs"))
                     .contains("https://")

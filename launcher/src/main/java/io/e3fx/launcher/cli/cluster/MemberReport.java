@@ -42,8 +42,9 @@ record MemberReport(
 
     /** Polls the running members concurrently; the result is in the order of the members. */
     static List<MemberReport> of(ClusterStatus cluster) throws ClusterException, InterruptedException {
-        try (V2Client client =
-                new V2Client(cluster.layout().endpoints(), options(cluster).withLimits(LIMITS))) {
+        try (V2Client client = new V2Client(
+                cluster.layout().endpoints(),
+                options(cluster).withLimits(cluster.layout().access().withHandshake(LIMITS)))) {
             return FanOut.poll(Scheduler.SYSTEM, cluster.members(), seen -> of(seen, client));
         }
     }
@@ -60,7 +61,8 @@ record MemberReport(
         if (!(seen.state() instanceof ProcessState.Up)) {
             return new MemberReport(seen, false, Optional.empty(), Optional.empty());
         }
-        Optional<MemberFaults> faults = new MemberAdmin(seen.member(), LIMITS).faults();
+        Optional<MemberFaults> faults =
+                new MemberAdmin(seen.member(), seen.member().access().withHandshake(LIMITS)).faults();
         Endpoint address = seen.member().endpoint();
         MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
         Optional<Response> response = poller.poll(address);

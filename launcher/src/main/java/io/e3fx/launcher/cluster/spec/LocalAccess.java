@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
@@ -80,6 +81,15 @@ public record LocalAccess(Path folder, Security security) {
         }
         login().ifPresent(login -> values.put(api == 2 ? "ETCDCTL_USERNAME" : "ETCDCTL_USER", login));
         return values;
+    }
+
+    /** Extends short timeouts by the first TLS handshake of a JVM, which can take seconds on a busy machine. */
+    public ClientLimits withHandshake(ClientLimits limits) {
+        return security.tls()
+                ? limits.withTimeouts(
+                        limits.connectTimeout().plusSeconds(3),
+                        limits.responseTimeout().plusSeconds(3))
+                : limits;
     }
 
     public List<String> curlOptions() {

@@ -69,15 +69,32 @@ final class RootSetup {
             exchange.respondMessage(409, "the v3 store is not ready");
         } else {
             exchange.whenDone(
-                    bcrypt.hash(password, Bcrypt.DEFAULT_COST, hash -> hash).thenCompose(this::apply),
+                    member.consensus()
+                            .readBarrier()
+                            .thenCompose(_ -> hash(password))
+                            .thenCompose(this::apply),
                     isDone -> exchange.respondMessage(
                             isDone ? 200 : 409, isDone ? "auth is enabled" : "the cluster rejected an auth change"),
                     failure -> AdminEndpoint.respondFailure(exchange, failure));
         }
     }
 
+    /** Keeps the current hash if it matches, because a new one would invalidate tokens and fail logins in flight. */
+    private CompletableFuture<String> hash(byte[] password) {
+        Optional<String> current =
+                state().v3Auth().user(ROOT).flatMap(V3User::password).map(V3PasswordHash::text);
+        return current.map(hash -> bcrypt.check(password, hash))
+                .orElseGet(() -> CompletableFuture.completedFuture(false))
+                .thenCompose(matches -> matches
+                        ? CompletableFuture.completedFuture(current.orElseThrow())
+                        : bcrypt.hash(password, Bcrypt.DEFAULT_COST, hash -> hash));
+    }
+
     /** A step that is already done is rejected, so only the resulting state tells whether the setup has succeeded. */
     private CompletableFuture<Boolean> apply(String hash) {
+        if (isDone(state(), hash)) {
+            return CompletableFuture.completedFuture(true);
+        }
         CompletableFuture<?> steps = CompletableFuture.completedFuture(null);
         for (V3AuthChange change : v3Changes(new V3PasswordHash(hash))) {
             steps = steps.thenCompose(_ -> member.consensus()

@@ -129,6 +129,14 @@ final class KitClusterControl implements ClusterControl {
                                 clock.instant().plus(duration)));
                 events.accept(new ClusterEvent.Isolated(member, duration));
             }
+            case ClusterCommand.Inject(var member, var fault, var duration) -> {
+                String name = member.orElseThrow();
+                faults.put(
+                        name,
+                        new InjectedFault(
+                                name, fault, clock.instant().plus(fault.kind().lasts() ? duration : Duration.ZERO)));
+                events.accept(new ClusterEvent.Injected(name, ""));
+            }
             case ClusterCommand.Heal(Optional<String> member) ->
                 member.map(Set::of).orElseGet(faults::keySet).forEach(this::heal);
             case ClusterCommand.Pause(String member) -> {

@@ -172,6 +172,47 @@ class LocalFaultsTest extends KitWindow {
         remedy(new ClusterCommand.Isolate("m2", Duration.ofMinutes(5)), "m2 is isolated", "HEAL");
     }
 
+    @Test
+    void injectsClientFaultsFromTheMemberMenu() {
+        driver.open("overview");
+        askForClientFault();
+        driver.click("#clientFault-duration");
+        driver.type("2h");
+        driver.click("#dialog-action");
+        driver.expect("the limit", () -> driver.showsPartly("from 1ms to 1h"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("5m");
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("the badge", () -> driver.showsPartly("Lost responses"));
+        assertThat(driver.count(".member-link.delayed")).isZero();
+        driver.click("#heal-m2");
+        driver.advance(Duration.ofSeconds(3));
+
+        askForClientFault();
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#clientFault-kind")
+                        .queryComboBox()
+                        .getSelectionModel()
+                        .selectLast());
+        driver.click("#dialog-action");
+        driver.expect("the confirmation", () -> driver.showsPartly("This deletes every lease and all its keys"));
+        assertThat(control.faults()).isEmpty();
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(3));
+        driver.open("timeline");
+        driver.expect(
+                "the events",
+                () -> driver.showsPartly("Lost responses cleared on m2")
+                        && driver.showsPartly("Lease expiry injected on m2"));
+    }
+
+    private void askForClientFault() {
+        driver.click("#menu-m2");
+        driver.click("#CLIENT_FAULT-m2");
+    }
+
     private void remedy(ClusterCommand fault, String finding, String command) {
         control.executeCommand(fault);
         driver.advance(Duration.ofSeconds(5));

@@ -25,6 +25,7 @@ import io.e3fx.node.api.v3.V3Limits;
 import io.e3fx.node.api.v3.WatchSettings;
 import io.e3fx.node.config.NodeConfig;
 import io.e3fx.node.config.NodeUrl;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.faults.ShiftedClock;
@@ -108,7 +109,7 @@ final class Node implements AutoCloseable {
         heap.checkForStart();
         ShiftedClock clock = new ShiftedClock(InstantSource.system());
         Optional<FaultInjection> faults = switch (config.operation().faultInjection()) {
-            case ENABLED -> Optional.of(new FaultInjection(new Faults(System::nanoTime), clock));
+            case ENABLED -> Optional.of(new FaultInjection(new Faults(System::nanoTime), new ClientFaults(), clock));
             case DISABLED -> Optional.empty();
         };
         Instant startedAt = clock.instant();
@@ -190,7 +191,8 @@ final class Node implements AutoCloseable {
                         apiLimits(config.access().grpc(), maxRequestBytes),
                         stats.metrics(),
                         apis,
-                        rpcs(member, consensus, feed, config, maxRequestBytes)))
+                        rpcs(member, consensus, feed, config, maxRequestBytes),
+                        faults.map(FaultInjection::clients)))
                 .start();
         listeners.serveMetrics(stats.metrics(), metrics.forMetricsListeners()).forEach(opened::push);
 

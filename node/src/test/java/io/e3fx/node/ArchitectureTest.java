@@ -87,7 +87,7 @@ class ArchitectureTest {
             .resideInAnyPackage(ROOT + ".raft.log..", ROOT + ".raft.peer..", ROOT + ".raft.members..");
 
     @ArchTest
-    static final ArchRule httpKnowsNoApi = onlyUses("api.http", "machine", "cluster", "stats", "tls");
+    static final ArchRule httpKnowsNoApi = onlyUses("api.http", "machine", "cluster", "stats", "tls", "faults");
 
     @ArchTest
     static final ArchRule httpPackagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.node.api.http", """
@@ -101,10 +101,12 @@ class ArchitectureTest {
             """);
 
     @ArchTest
-    static final ArchRule v2ApiUsesItsValuesOnly = onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats");
+    static final ArchRule v2ApiUsesItsValuesOnly =
+            onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats", "faults");
 
     @ArchTest
-    static final ArchRule v3ApiUsesItsValuesOnly = onlyUses("api.v3", "api.http", "machine", "v3", "cluster", "stats");
+    static final ArchRule v3ApiUsesItsValuesOnly =
+            onlyUses("api.v3", "api.http", "machine", "v3", "cluster", "stats", "faults");
 
     @ArchTest
     static final ArchRule administrationUsesNoOtherApi =

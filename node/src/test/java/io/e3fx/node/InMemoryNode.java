@@ -15,6 +15,7 @@ import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.faults.ShiftedClock;
@@ -86,10 +87,8 @@ public final class InMemoryNode implements AutoCloseable {
                 stats.metrics(),
                 apis.http(member, offer, v2Limits, faults),
                 apis.grpc(
-                        member,
-                        new Lessor(consensus, clock, System::nanoTime),
-                        V3Limits.DEFAULT,
-                        AuthSettings.DEFAULT));
+                        member, new Lessor(consensus, clock, System::nanoTime), V3Limits.DEFAULT, AuthSettings.DEFAULT),
+                faults.map(FaultInjection::clients));
         consensus.propose(new Command.Publish(
                 self, NAME, settings.advertisedClientUrls(), new DataId(1), 1 << 30, clock.instant()));
         consensus.propose(new Command.DecideClusterVersion("3.4.0", clock.instant()));
@@ -141,7 +140,8 @@ public final class InMemoryNode implements AutoCloseable {
     }
 
     private static FaultInjection faultInjection() {
-        return new FaultInjection(new Faults(System::nanoTime), new ShiftedClock(InstantSource.system()));
+        return new FaultInjection(
+                new Faults(System::nanoTime), new ClientFaults(), new ShiftedClock(InstantSource.system()));
     }
 
     /** Starts a member with fault injection disabled. */

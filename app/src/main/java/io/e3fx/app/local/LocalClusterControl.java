@@ -272,9 +272,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                         .filter(ProcessState.Running.class::isInstance)
                         .isPresent()) {
                     new MemberAdmin(member, FAULT_LIMITS)
-                            .faults().stream()
-                                    .flatMap(reported -> reported.faults().stream())
-                                    .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
+                            .faults()
+                            .ifPresent(
+                                    reported -> faults.addAll(LocalFaults.of(member.name(), reported, Instant.now())));
                 }
             }
         } catch (InterruptedException _) {

@@ -3,9 +3,11 @@ package io.e3fx.app.local;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.admin.MemberFault;
+import io.e3fx.client.admin.MemberFaults;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -16,6 +18,7 @@ import java.util.function.Supplier;
 final class LocalFaults {
 
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
+    private static final Duration RECENT = Duration.ofMinutes(1);
 
     private final Supplier<List<InjectedFault>> read;
     private final Background background;
@@ -30,7 +33,16 @@ final class LocalFaults {
         this.clock = clock;
     }
 
-    static InjectedFault of(String member, MemberFault fault, Instant now) {
+    static List<InjectedFault> of(String member, MemberFaults reported, Instant now) {
+        List<InjectedFault> all = new ArrayList<>();
+        reported.faults().forEach(fault -> all.add(of(member, fault, now)));
+        reported.clientFaults()
+                .forEach(one -> all.add(new InjectedFault(member, one.fault(), now.plus(one.remaining()))));
+        reported.pastFaults().forEach(one -> all.add(new InjectedFault(member, one.fault(), one.at())));
+        return all;
+    }
+
+    private static InjectedFault of(String member, MemberFault fault, Instant now) {
         Duration delay = fault.effect() instanceof MemberFault.Effect.Delay(Duration by) ? by : Duration.ZERO;
         return new InjectedFault(
                 member,
@@ -41,7 +53,7 @@ final class LocalFaults {
                 now.plus(fault.remaining()));
     }
 
-    /** Returns the cached faults that have not expired, and starts a refresh if the cache is stale. */
+    /** Returns the cached faults that have not expired or happened recently, and starts a refresh if the cache is stale. */
     List<InjectedFault> current() {
         Instant now = clock.instant();
         if (!isReading && now.isAfter(nextRead)) {
@@ -49,7 +61,9 @@ final class LocalFaults {
             nextRead = now.plus(MAX_AGE);
             background.poll(read::get, () -> isReading = false, found -> faults = found, _ -> {});
         }
-        return faults.stream().filter(fault -> fault.endsAt().isAfter(now)).toList();
+        return faults.stream()
+                .filter(fault -> fault.endsAt().isAfter(fault.lasts() ? now : now.minus(RECENT)))
+                .toList();
     }
 
     /** Makes the next call to {@link #current} refresh the cache. */

@@ -60,6 +60,7 @@ public record StartProgress(List<Step> steps) {
                     ClusterEvent.Resumed _,
                     ClusterEvent.Isolated _,
                     ClusterEvent.Slowed _,
+                    ClusterEvent.Injected _,
                     ClusterEvent.Healed _,
                     ClusterEvent.StillStarting _,
                     ClusterEvent.Added _,

@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
  * @param writing decides whether writes are allowed
  * @param separator the path separator for v3 keys
  * @param tunnel carries all connections; absent for direct connections
+ * @param userAgent members exempt the default from injected client faults
  */
 public record ClientOptions(
         ClientLimits limits,
@@ -32,7 +33,8 @@ public record ClientOptions(
         WriteRule writing,
         char separator,
         Optional<Tunnel> tunnel,
-        Environment environment) {
+        Environment environment,
+        String userAgent) {
 
     /**
      * Returns options with default limits and trust store, no credentials or listener, and a slash as separator. Allows
@@ -49,12 +51,23 @@ public record ClientOptions(
                 WriteRule.ALLOWED,
                 '/',
                 Optional.empty(),
-                Environment.SYSTEM);
+                Environment.SYSTEM,
+                "e3fx");
     }
 
     public ClientOptions withLimits(ClientLimits other) {
         return new ClientOptions(
-                other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, environment);
+                other,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment,
+                userAgent);
     }
 
     public ClientOptions withCredentials(Credentials user) {
@@ -68,7 +81,8 @@ public record ClientOptions(
                 writing,
                 separator,
                 tunnel,
-                environment);
+                environment,
+                userAgent);
     }
 
     public ClientOptions withTls(SSLContext context) {
@@ -82,17 +96,28 @@ public record ClientOptions(
                 writing,
                 separator,
                 tunnel,
-                environment);
+                environment,
+                userAgent);
     }
 
     public ClientOptions withCertificateUser(Optional<String> name) {
         return new ClientOptions(
-                limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment);
+                limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment, userAgent);
     }
 
     public ClientOptions withListener(RequestListener other) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel, environment);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                other,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment,
+                userAgent);
     }
 
     public ClientOptions withCluster(ClusterIdentity identity) {
@@ -106,22 +131,53 @@ public record ClientOptions(
                 writing,
                 separator,
                 tunnel,
-                environment);
+                environment,
+                userAgent);
     }
 
     public ClientOptions withWriting(WriteRule rule) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel, environment);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                rule,
+                separator,
+                tunnel,
+                environment,
+                userAgent);
     }
 
     public ClientOptions withTunnel(Optional<Tunnel> other) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other, environment);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                other,
+                environment,
+                userAgent);
     }
 
     public ClientOptions in(Environment other) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, other);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                other,
+                userAgent);
     }
 
     public Scheduler scheduler() {
@@ -130,6 +186,32 @@ public record ClientOptions(
 
     public ClientOptions withSeparator(char other) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel, environment);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                other,
+                tunnel,
+                environment,
+                userAgent);
+    }
+
+    /** Identifies the client as etcdctl, which feels injected faults like any other program. */
+    public ClientOptions asEtcdctl() {
+        return new ClientOptions(
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment,
+                "e3fx-etcdctl");
     }
 }

@@ -21,6 +21,7 @@ import io.e3fx.launcher.cli.diagnostics.ExperimentCommand;
 import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cli.etcdctl.v2.Ctl;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
+import io.e3fx.launcher.cli.members.ClientFaultCommand;
 import io.e3fx.launcher.cli.members.FaultCommands;
 import io.e3fx.launcher.cli.members.LeadCommand;
 import io.e3fx.launcher.cli.members.LifecycleCommand;
@@ -144,6 +145,7 @@ public final class Main {
         commands.put("lead", () -> new LeadCommand(context));
         commands.put("isolate", () -> new FaultCommands.Isolate(context));
         commands.put("slow", () -> new FaultCommands.Slow(context));
+        commands.put("fault", () -> new ClientFaultCommand(context));
         commands.put("heal", () -> new FaultCommands.Heal(context));
         commands.put("experiment", () -> new ExperimentCommand(context));
         commands.put("add", () -> new MembershipCommands.Add(context));

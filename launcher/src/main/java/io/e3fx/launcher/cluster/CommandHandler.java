@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -100,6 +101,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 cluster.emit(new ClusterEvent.Slowed(member, by, duration));
                 yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(duration);
             }
+            case ClusterCommand.Inject inject -> inject(inject);
             case ClusterCommand.Heal(var member) -> member.isPresent() ? heal(member.get()) : healAll();
             case ClusterCommand.Add(var name) -> {
                 String member = cluster.changes().add(name);
@@ -127,6 +129,33 @@ final class CommandHandler implements ClusterCommand.Receiver {
     static String lead(MemberLayout member) throws ClusterException, InterruptedException {
         MemberAdmin.of(member).lead();
         return member.name() + " is the leader";
+    }
+
+    private String inject(ClusterCommand.Inject command) throws ClusterException, InterruptedException {
+        List<NodeProcess> targets = command.member()
+                .map(name -> List.of(cluster.member(name)))
+                .orElseGet(() ->
+                        cluster.all().stream().filter(NodeProcess::isAwake).toList());
+        List<String> results = new ArrayList<>();
+        boolean hasFailed = false;
+        for (NodeProcess process : targets) {
+            try {
+                String result = admin(process).inject(command.fault(), command.duration());
+                cluster.emit(new ClusterEvent.Injected(process.member().name(), result));
+                if (command.fault().kind() == ClientFault.Kind.EXPIRE_LEASES) {
+                    // Leases belong to the cluster, so one member is enough.
+                    return result;
+                }
+                results.add(process.member().name() + ": " + result);
+            } catch (ClusterException e) {
+                hasFailed = true;
+                results.add(e.getMessage());
+            }
+        }
+        if (hasFailed || targets.isEmpty()) {
+            throw new ClusterException(hasFailed ? String.join("; ", results) : "all members are stopped or paused");
+        }
+        return String.join("; ", results);
     }
 
     private String heal(String member) throws ClusterException, InterruptedException {

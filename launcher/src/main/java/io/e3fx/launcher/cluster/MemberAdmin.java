@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.admin.AdminClient;
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
@@ -11,6 +12,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -92,6 +94,18 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         });
     }
 
+    /** Injects a fault that clients feel, and describes the result. */
+    String inject(ClientFault fault, Duration duration) throws ClusterException, InterruptedException {
+        return call("cannot inject " + fault.kind(), admin -> admin.inject(fault, duration))
+                .orElse(describe(fault, duration));
+    }
+
+    /** Returns text such as {@code lose-responses on /app/ for 1m}. */
+    public static String describe(ClientFault fault, Duration duration) {
+        return (fault.delay().isZero() ? fault.kind() : "client delay of " + TimeSpan.format(fault.delay()))
+                + (fault.prefix().isEmpty() ? "" : " on " + fault.prefix()) + " for " + TimeSpan.format(duration);
+    }
+
     /** Clears all injected faults. */
     void heal() throws ClusterException, InterruptedException {
         var _ = call("cannot be healed", admin -> {
@@ -107,12 +121,12 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Removes earlier delays, which would add to a new delay. The admin API can only clear all faults at once, so this
+     * Removes earlier delays, which would add to a new delay. The admin API can only clear all peer faults at once, so this
      * method then restores the other faults, provided that they apply to all peers.
      */
     private static void replace(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {
-        var _ = admin.heal();
+        var _ = admin.healPeers();
         for (MemberFault fault : before) {
             if (fault.isTotal() && !(fault.effect() instanceof Effect.Delay)) {
                 var _ = admin.inject(fault.effect(), fault.remaining());

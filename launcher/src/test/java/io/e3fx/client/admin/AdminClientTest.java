@@ -40,7 +40,9 @@ class AdminClientTest {
                                             Optional.of("ad"),
                                             Direction.OUT,
                                             Duration.ofMillis(1))),
-                            Duration.ofSeconds(-5)));
+                            Duration.ofSeconds(-5),
+                            List.of(),
+                            List.of()));
             assertThat(faults.faults()).extracting(MemberFault::isTotal).containsExactly(true, false);
             assertThat(faults.isNone()).isFalse();
             assertThat(member.requests().getFirst().header("Authorization")).contains("Bearer secret");

@@ -101,7 +101,8 @@ class JsonFieldsIT {
             peer = client.stats().value().id();
         }
         try (HttpClient http = HttpClient.newHttpClient()) {
-            for (String query : List.of("effect=delay&delayMillis=1", "effect=drop&peer=" + peer)) {
+            for (String query :
+                    List.of("effect=delay&delayMillis=1", "effect=drop&peer=" + peer, "kind=stall-watches")) {
                 HttpRequest request = HttpRequest.newBuilder(
                                 URI.create(first.endpoint() + "/e3fx/v1/admin/faults?lastingMillis=600000&" + query))
                         .header("Authorization", "Bearer " + token.trim())

@@ -67,7 +67,9 @@ class JsonFieldsTest {
                         .containsAll(types));
         // A stopped member reports no faults, so the fields of a fault do not appear.
         assertThat(documented.keySet())
-                .allSatisfy(field -> assertThat(field.contains("faults[]") || reported.containsKey(field))
+                .allSatisfy(field -> assertThat(field.contains("faults[]")
+                                || field.contains("clientFaults[]")
+                                || reported.containsKey(field))
                         .as(field)
                         .isTrue());
         assertThat(CommandDocument.section(command))

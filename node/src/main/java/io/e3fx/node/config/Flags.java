@@ -170,7 +170,7 @@ final class Flags {
             FlagTypes.SWITCH,
             "false",
             PROCESS,
-            "Allow injecting peer network faults and clock skew, for testing.");
+            "Allow injecting faults and clock skew, for testing.");
     static final Flag<Boolean> VERSION =
             used("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP = used("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");

@@ -6,4 +6,4 @@ package io.e3fx.node.faults;
  * @param traffic the faults in peer traffic
  * @param clock the clock that timestamps requests
  */
-public record FaultInjection(Faults traffic, ShiftedClock clock) {}
+public record FaultInjection(Faults traffic, ClientFaults clients, ShiftedClock clock) {}

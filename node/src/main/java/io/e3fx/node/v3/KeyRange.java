@@ -43,6 +43,12 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return !startsAfter(candidate) && endsAfter(candidate);
     }
 
+    /** Whether a key with this prefix can be in the range. */
+    public boolean touches(String prefix) {
+        ByteString bytes = ByteString.of(prefix);
+        return key.commonPrefixLength(bytes) == bytes.length() || contains(bytes);
+    }
+
     /** True when {@code candidate} is lower than all keys of the range. */
     boolean startsAfter(ByteString candidate) {
         return candidate.compareTo(key) < 0;

@@ -40,7 +40,7 @@ final class FaultBadge extends HBox {
             heal.setAccessibleText(texts.get("fault.heal", member));
             text.setText(faults.stream()
                     .map(fault -> texts.get(
-                            "fault.countdown",
+                            fault.client().isPresent() ? "clientFault.countdown" : "fault.countdown",
                             name(fault, texts),
                             Durations.text(Duration.between(now, fault.endsAt()))))
                     .collect(Collectors.joining("\n")));
@@ -50,6 +50,7 @@ final class FaultBadge extends HBox {
     static String name(InjectedFault fault, Texts texts) {
         String name = switch (fault.kind()) {
             case PARTITION -> texts.get(fault.isolates() ? "fault.isolation" : "fault.partition");
+            case CLIENT -> InjectedFault.name(fault.client().orElseThrow(), texts);
             case DELAY -> texts.get("fault.delay", fault.delay().toMillis());
         };
         return fault.isOneWay() ? texts.get("fault.oneWay", name) : name;

@@ -17,6 +17,7 @@ enum MemberCommand {
     RESUME,
     ISOLATE,
     SLOW,
+    CLIENT_FAULT,
     HEAL,
     LOG,
     WIPE,
@@ -35,8 +36,8 @@ enum MemberCommand {
             case ProcessState.Starting _ -> List.of(STOP, KILL);
             case ProcessState.Running _ ->
                 observedState == ObservedMember.ObservedState.FOLLOWER
-                        ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
-                        : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
+                        ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, CLIENT_FAULT, HEAL)
+                        : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, CLIENT_FAULT, HEAL);
             case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);
             case ProcessState.Stopping _ -> List.of();
         };

@@ -1,14 +1,11 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.ui.Form;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.Page;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import javafx.stage.Window;
 
 /**
  * Runs member commands, asking for confirmation before deleting data or changing membership. Confined to the FX thread.
@@ -22,19 +19,17 @@ final class MemberCommandRunner {
 
     private final MembersViewModel model;
     private final Consumer<String> showLog;
-    private final Supplier<Window> window;
-    private final Texts texts;
+    private final Page page;
 
     /**
      * Creates the runner.
      *
      * @param showLog shows the log of the named member
      */
-    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Supplier<Window> window, Texts texts) {
+    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Page page) {
         this.model = model;
         this.showLog = showLog;
-        this.window = window;
-        this.texts = texts;
+        this.page = page;
     }
 
     void run(MemberCommand command, String member) {
@@ -48,15 +43,16 @@ final class MemberCommandRunner {
             case RESUME -> send(new ClusterCommand.Resume(member));
             case ISOLATE -> send(new ClusterCommand.Isolate(member, FAULT_DURATION));
             case SLOW -> send(new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
+            case CLIENT_FAULT -> new ClientFaultDialog(page, this::send).show(member);
             case HEAL -> heal(member);
             case LOG -> showLog.accept(member);
             case WIPE ->
-                form("wipeMember", Icon.REFRESH, member)
+                page.form(Icon.REFRESH, "wipeMember", member)
                         .destructive()
                         .confirm(() -> send(new ClusterCommand.Wipe(member)));
             case REMOVE -> {
                 int left = size() - 1;
-                form("removeMember", Icon.DELETE, member, left, majority(left))
+                page.form(Icon.DELETE, "removeMember", member, left, majority(left))
                         .destructive()
                         .confirm(() -> send(new ClusterCommand.Remove(member)));
             }
@@ -66,7 +62,8 @@ final class MemberCommandRunner {
     /** Adds a member, after a confirmation. */
     void add() {
         int next = size() + 1;
-        form("addMember", Icon.ADD, next, majority(next)).confirm(() -> send(new ClusterCommand.Add(Optional.empty())));
+        page.form(Icon.ADD, "addMember", next, majority(next))
+                .confirm(() -> send(new ClusterCommand.Add(Optional.empty())));
     }
 
     void heal(String member) {
@@ -89,9 +86,5 @@ final class MemberCommandRunner {
 
     private static int majority(int members) {
         return members / 2 + 1;
-    }
-
-    private Form form(String name, Icon icon, Object... facts) {
-        return new Form(window.get(), icon, texts, name, facts);
     }
 }

@@ -28,11 +28,8 @@ public final class MemberPaletteTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        MemberCommandRunner runner = new MemberCommandRunner(
-                members,
-                member -> panes.follow(new Link.MemberLog(member)),
-                page.host()::window,
-                page.context().texts());
+        MemberCommandRunner runner =
+                new MemberCommandRunner(members, member -> panes.follow(new Link.MemberLog(member)), page);
         commands.offer(() -> members.cardsProperty().get().stream()
                 .flatMap(card -> actions(card, runner))
                 .toList());

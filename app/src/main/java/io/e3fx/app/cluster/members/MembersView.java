@@ -45,7 +45,7 @@ public final class MembersView extends VBox {
         ui = page.controls("members");
         Texts texts = ui.texts();
         Scheduler clock = page.context().clock();
-        runner = new MemberCommandRunner(model, showLog, page.host()::window, texts);
+        runner = new MemberCommandRunner(model, showLog, page);
         Consumer<String> copyUrl = url -> page.host().copy(url, page.text("copied.url"));
         topology = new TopologyPane(
                 name -> new MemberCardView(name, runner::run, copyUrl, texts, clock), runner::heal, texts);

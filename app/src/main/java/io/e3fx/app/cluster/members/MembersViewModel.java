@@ -99,7 +99,7 @@ public final class MembersViewModel {
 
     /** Applies the newest of the given poll results. */
     public void accept(List<ObservedCluster> views) {
-        faults.set(actions.faults());
+        faults.set(actions.faults().stream().filter(InjectedFault::lasts).toList());
         ObservedCluster seen = views.getLast();
         ObservedCluster newest = new ObservedCluster(
                         seen.members().stream().map(this::withLocalName).toList(), seen.failure())
@@ -174,20 +174,21 @@ public final class MembersViewModel {
             case ProcessState.Stopping _ -> Optional.of(KnownCause.STOPPING);
             case ProcessState.Starting _
             when !card.member().observedState().isConnected() -> Optional.of(KnownCause.STARTING);
-            // Injected faults affect only peer traffic, so they are no cause if the member does not respond to the app.
+            // Injected faults spare the app, so they are no cause if the member does not respond to the app.
             case ProcessState.Up _ ->
                 faults.stream()
                         .filter(fault -> fault.member().equals(name)
                                 && card.member().observedState().isUp())
-                        .map(MembersViewModel::cause)
+                        .flatMap(fault -> cause(fault).stream())
                         .min(Comparator.naturalOrder());
         });
     }
 
-    private static KnownCause cause(InjectedFault fault) {
+    private static Optional<KnownCause> cause(InjectedFault fault) {
         return switch (fault.kind()) {
-            case PARTITION -> fault.isolates() ? KnownCause.ISOLATED : KnownCause.PARTITIONED;
-            case DELAY -> KnownCause.DELAYED;
+            case PARTITION -> Optional.of(fault.isolates() ? KnownCause.ISOLATED : KnownCause.PARTITIONED);
+            case DELAY -> Optional.of(KnownCause.DELAYED);
+            case CLIENT -> Optional.empty();
         };
     }
 }

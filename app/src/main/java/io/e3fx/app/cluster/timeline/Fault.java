@@ -1,10 +1,12 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An injected fault. The end time is omitted, so that the same fault compares equal across polls.
@@ -12,11 +14,12 @@ import java.time.Instant;
  * @param delay the added latency; zero for a partition
  * @param isPartial whether some links or directions are unaffected
  */
-record Fault(Duration delay, boolean isPartial) {
+record Fault(Duration delay, boolean isPartial, Optional<ClientFault> client) {
 
     /** Whether the command injected this fault and has not expired. */
     boolean isCausedBy(IssuedCommand issued, Instant now) {
         return !isPartial
+                && client.isEmpty()
                 && switch (issued.command()) {
                     case ClusterCommand.Isolate(String _, Duration duration) ->
                         delay.isZero() && now.isBefore(issued.at().plus(duration));
@@ -27,6 +30,6 @@ record Fault(Duration delay, boolean isPartial) {
     }
 
     static Fault of(InjectedFault fault) {
-        return new Fault(fault.delay(), fault.isOneWay() || !fault.peerIds().isEmpty());
+        return new Fault(fault.delay(), fault.isOneWay() || !fault.peerIds().isEmpty(), fault.client());
     }
 }

@@ -70,6 +70,11 @@ final class History {
         Optional<TimelineEvent> newest = Optional.ofNullable(events.peekLast());
         dropBefore(now.at().minus(RETENTION));
         recordAbsent(now);
+        now.faults().stream()
+                .filter(fault -> !fault.lasts())
+                .map(fault -> new TimelineEvent.FaultInjected(fault.endsAt(), fault.member(), Fault.of(fault)))
+                .filter(event -> !events.contains(event))
+                .forEach(this::add);
         now.cards().forEach(card -> recordMember(now, card));
         now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
         // Starting or stopping a local process republishes the previous poll result, which is not a new measurement.

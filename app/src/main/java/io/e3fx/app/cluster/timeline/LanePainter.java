@@ -37,6 +37,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
                 label(fill(span.value()), texts.role(span.value()), span, top(i));
             }
             faults(lanes.get(i), top(i));
+            instantFaults(lanes.get(i), top(i));
         }
         background(texts.get("writes"), top(lanes.size()));
         writes(top(lanes.size()));
@@ -90,6 +91,19 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             if (tagLeft > axis.x(lastRoleChange(lane, span)) + 6 * pen.em()) {
                 pen.fill(Ink.WARNING, tagLeft, top, tagWidth, height);
                 pen.text(Ink.SURFACE, name, tagLeft + pen.em() / 2, top + height / 2);
+            }
+        }
+    }
+
+    /** Draws a mark for each fault without a duration; the list of events names it. */
+    private void instantFaults(Lane lane, double top) {
+        for (TimelineEvent event : history.events()) {
+            if (event instanceof TimelineEvent.FaultInjected(Instant at, String member, Fault fault)
+                    && member.equals(lane.name())
+                    && at.isAfter(axis.from())
+                    && fault.client().filter(client -> !client.kind().lasts()).isPresent()) {
+                pen.fill(Ink.WARNING, axis.x(at) - 1, top, 3, BAR_EM * pen.em());
+                pen.fill(Ink.WARNING, axis.x(at) - 4, top - 3, 9, 5);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.timeline;
 
+import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.text.Sizes;
@@ -76,6 +77,9 @@ record TimelineTexts(Texts texts) {
     }
 
     private String fault(Fault fault) {
+        if (fault.client().isPresent()) {
+            return InjectedFault.name(fault.client().get(), texts);
+        }
         String effect = fault.delay().isZero()
                 ? get(fault.isPartial() ? "fault.partition" : "fault.isolation")
                 : get("fault.delay", fault.delay().toMillis());

@@ -103,7 +103,7 @@ public final class TimelineViewModel implements AutoCloseable {
                 now,
                 members.clusterProperty().get(),
                 members.cardsProperty().get(),
-                members.faultsProperty().get(),
+                members.actions().faults(),
                 members.actions()::lastFault));
         Map<String, MetricsWindow> windows = new HashMap<>();
         for (ObservedMember member : members.clusterProperty().get().members()) {

@@ -15,9 +15,13 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -148,6 +152,30 @@ public final class AdminClient implements AutoCloseable {
         return execute(complete.query("lastingMillis", Long.toString(duration.toMillis())));
     }
 
+    /** Injects a fault that clients feel. If its kind does not last, ignores the duration and returns what happened. */
+    public Optional<String> inject(ClientFault fault, Duration duration) throws EtcdException, InterruptedException {
+        SortedMap<String, String> query = new TreeMap<>(Map.of(
+                "kind",
+                fault.kind().toString(),
+                "prefix",
+                fault.prefix(),
+                "lease",
+                fault.lease(),
+                "delayMillis",
+                fault.delay().isZero() ? "" : Long.toString(fault.delay().toMillis()),
+                "lastingMillis",
+                fault.kind().lasts() ? Long.toString(duration.toMillis()) : ""));
+        query.values().removeIf(String::isEmpty);
+        return execute(
+                new Request(Request.Method.POST, PATH + "faults", query, Optional.empty()),
+                json -> json.get("message", String.class));
+    }
+
+    /** Removes only the faults in peer traffic. */
+    public MemberFaults healPeers() throws EtcdException, InterruptedException {
+        return execute(Request.of(Request.Method.DELETE, PATH + "faults").query("only", "peers"));
+    }
+
     /** Removes all faults except the clock shift. Rejected in the same cases as {@link #faults}. */
     public MemberFaults heal() throws EtcdException, InterruptedException {
         return execute(Request.of(Request.Method.DELETE, PATH + "faults"));
@@ -170,11 +198,27 @@ public final class AdminClient implements AutoCloseable {
                         json.list("faults", JsonObject.class).stream()
                                 .map(AdminClient::fault)
                                 .toList(),
-                        Duration.ofMillis(json.number("clockShiftMillis"))));
+                        Duration.ofMillis(json.number("clockShiftMillis")),
+                        json.objects("clientFaults").stream()
+                                .map(one -> new MemberFaults.Active(
+                                        clientFault(one), Duration.ofMillis(one.number("remainingMillis"))))
+                                .toList(),
+                        json.objects("pastFaults").stream()
+                                .map(one -> new MemberFaults.Past(
+                                        clientFault(one), Instant.ofEpochMilli(one.number("atMillis"))))
+                                .toList()));
     }
 
     private <T> T execute(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
         return failover.execute(request, response -> response.object(decoder)).value();
+    }
+
+    private static ClientFault clientFault(JsonObject json) {
+        return new ClientFault(
+                ClientFault.Kind.parse(json.text("kind")),
+                json.text("prefix"),
+                Duration.ofMillis(json.number("delayMillis")),
+                "");
     }
 
     private static MemberFault fault(JsonObject json) {

@@ -1,6 +1,7 @@
 package io.e3fx.client.admin;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -9,14 +10,21 @@ import java.util.List;
  * @param faults in the order of injection
  * @param clockShift the positive or negative clock offset; zero if none
  */
-public record MemberFaults(List<MemberFault> faults, Duration clockShift) {
+public record MemberFaults(
+        List<MemberFault> faults, Duration clockShift, List<Active> clientFaults, List<Past> pastFaults) {
+    public record Active(ClientFault fault, Duration remaining) {}
+
+    /** A recent fault that has no duration. */
+    public record Past(ClientFault fault, Instant at) {}
 
     public MemberFaults {
         faults = List.copyOf(faults);
+        clientFaults = List.copyOf(clientFaults);
+        pastFaults = List.copyOf(pastFaults);
     }
 
     /** Whether there is neither a fault nor a clock shift. */
     public boolean isNone() {
-        return faults.isEmpty() && clockShift.isZero();
+        return faults.isEmpty() && clientFaults.isEmpty() && clockShift.isZero();
     }
 }

@@ -129,7 +129,7 @@ final class JdkChannel implements HttpChannel {
         Endpoint endpoint = message.endpoint();
         HttpRequest.Builder builder = HttpRequest.newBuilder(
                         URI.create(Transport.reachable(endpoint, options) + message.target()))
-                .header("User-Agent", "e3fx")
+                .header("User-Agent", options.userAgent())
                 .method(
                         message.method(),
                         message.body()

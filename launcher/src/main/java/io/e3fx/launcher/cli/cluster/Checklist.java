@@ -63,6 +63,7 @@ final class Checklist {
             case ClusterEvent.Removed(var member) -> items.remove(member);
             case ClusterEvent.Isolated _,
                     ClusterEvent.Slowed _,
+                    ClusterEvent.Injected _,
                     ClusterEvent.Healed _,
                     ClusterEvent.ChangeUnfinished _ -> notes.add(EventText.of(event));
             case ClusterEvent.WaitingForSpace(var member, var _) -> put(member, Step.FAILED, "waiting for disk space");

@@ -43,6 +43,7 @@ final class EventText {
             case ClusterEvent.Removed(var member) -> member + ": removed, data deleted";
             case ClusterEvent.Wiped(var member) -> member + ": wiped, rejoining as a new member";
             case ClusterEvent.ChangeUnfinished(var member, var problem) -> member + ": " + problem;
+            case ClusterEvent.Injected(var member, var description) -> member + ": " + description;
             case ClusterEvent.Healed(var member) -> member + ": healed";
             case ClusterEvent.WaitingForSpace(var member, var folder) ->
                 member + " needs 64 MiB of free space in " + folder

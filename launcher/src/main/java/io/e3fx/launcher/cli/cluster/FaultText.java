@@ -4,6 +4,7 @@ import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,8 @@ final class FaultText {
         List<String> words = reported.faults().stream()
                 .map(FaultText::words)
                 .collect(Collectors.toCollection(java.util.ArrayList::new));
+        reported.clientFaults()
+                .forEach(one -> words.add(MemberAdmin.describe(one.fault(), wholeSeconds(one.remaining()))));
         Duration shift = reported.clockShift();
         if (!shift.isZero()) {
             words.add("clock " + TimeSpan.format(shift.abs()) + (shift.isNegative() ? " behind" : " ahead"));
@@ -38,18 +41,24 @@ final class FaultText {
             case Effect.Delay(Duration by) ->
                 (fault.isTotal() ? "delayed by " : "partially delayed by ") + TimeSpan.format(by);
         };
-        // Whole seconds are precise enough for the remaining time.
-        Duration left = Duration.ofSeconds(Math.max(1, fault.remaining().toSeconds()));
-        return what + " for " + TimeSpan.format(left);
+        return what + " for " + TimeSpan.format(wholeSeconds(fault.remaining()));
     }
 
-    /** The fields {@code faults} and {@code clockShiftMillis}, null if the member did not respond. */
+    private static Duration wholeSeconds(Duration remaining) {
+        return Duration.ofSeconds(Math.max(1, remaining.toSeconds()));
+    }
+
+    /** The fields {@code faults}, {@code clientFaults} and {@code clockShiftMillis}, null if the member did not respond. */
     static JsonObject json(Optional<MemberFaults> reported) {
         return JsonObject.EMPTY
                 .with(
                         "faults",
                         reported.map(all ->
                                 all.faults().stream().map(FaultText::json).toList()))
+                .with(
+                        "clientFaults",
+                        reported.map(all ->
+                                all.clientFaults().stream().map(FaultText::json).toList()))
                 .with("clockShiftMillis", reported.map(all -> all.clockShift().toMillis()));
     }
 
@@ -65,5 +74,13 @@ final class FaultText {
                 .with("peer", fault.peerId())
                 .with("direction", fault.direction())
                 .with("remainingMillis", fault.remaining().toMillis());
+    }
+
+    private static JsonObject json(MemberFaults.Active active) {
+        return JsonObject.EMPTY
+                .with("kind", active.fault().kind().toString())
+                .with("prefix", active.fault().prefix())
+                .with("delayMillis", active.fault().delay().toMillis())
+                .with("remainingMillis", active.remaining().toMillis());
     }
 }

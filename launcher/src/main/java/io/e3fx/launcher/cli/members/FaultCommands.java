@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.members;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
@@ -20,19 +21,13 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx isolate|slow|heal}: fault injection between members. */
 public final class FaultCommands {
 
-    private static final Duration MAX_DURATION = Duration.ofHours(1);
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
-
     private FaultCommands() {}
 
     /** Injects a fault that expires. */
     abstract static class Timed extends MemberCommand {
 
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        String member = "";
-
         @Spec
-        private CommandSpec spec = CommandSpec.create();
+        CommandSpec spec = CommandSpec.create();
 
         @Option(
                 names = "--for",
@@ -54,15 +49,8 @@ public final class FaultCommands {
             var _ = command();
         }
 
-        @Override
-        final void run(KnownCluster known, ClusterStatus status)
-                throws CommandFailure, ClusterException, InterruptedException {
-            requireUp(known, status, member);
-            send(known, command());
-        }
-
         final Duration duration() {
-            return within("--for", time, MAX_DURATION);
+            return within("--for", time, ClientFault.MAX_DURATION);
         }
 
         final Duration within(String option, Duration value, Duration max) {
@@ -74,6 +62,22 @@ public final class FaultCommands {
         }
     }
 
+    abstract static class PeerFault extends Timed {
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+        String member = "";
+
+        PeerFault(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        final void run(KnownCluster known, ClusterStatus status)
+                throws CommandFailure, ClusterException, InterruptedException {
+            requireUp(known, status, member);
+            send(known, command());
+        }
+    }
+
     /** {@code e3fx isolate MEMBER}. */
     @Command(
             name = "isolate",
@@ -82,7 +86,7 @@ public final class FaultCommands {
                 "Clients can still reach it. The fault lasts until it expires or 'heal' clears it."
             },
             footer = {"", "Examples:", "  e3fx isolate etcd2", "  e3fx isolate -c demo etcd1 --for 5m"})
-    public static final class Isolate extends Timed {
+    public static final class Isolate extends PeerFault {
 
         public Isolate(CommandContext context) {
             super(context);
@@ -102,7 +106,7 @@ public final class FaultCommands {
                 "Replaces any earlier delay. The fault lasts until it expires or 'heal' clears it."
             },
             footer = {"", "Examples:", "  e3fx slow etcd2", "  e3fx slow -c demo etcd1 --by 1s --for 5m"})
-    public static final class Slow extends Timed {
+    public static final class Slow extends PeerFault {
 
         @Option(
                 names = "--by",
@@ -118,7 +122,7 @@ public final class FaultCommands {
 
         @Override
         ClusterCommand command() {
-            return new ClusterCommand.Slow(member, within("--by", by, MAX_DELAY), duration());
+            return new ClusterCommand.Slow(member, within("--by", by, ClientFault.MAX_DELAY), duration());
         }
     }
 
@@ -126,7 +130,7 @@ public final class FaultCommands {
     @Command(
             name = "heal",
             description = {
-                "Clear injected faults: partitions, latency and clock skew.",
+                "Clear injected faults: partitions, latency, client faults and clock skew.",
                 "Applies to one member, or to all running members."
             },
             footer = {"", "Examples:", "  e3fx heal", "  e3fx heal -c demo etcd2"})

@@ -43,6 +43,7 @@ public final class ProcessTableFile {
                     ClusterEvent.Resumed _,
                     ClusterEvent.Isolated _,
                     ClusterEvent.Slowed _,
+                    ClusterEvent.Injected _,
                     ClusterEvent.Healed _,
                     ClusterEvent.Added _,
                     ClusterEvent.Removed _,

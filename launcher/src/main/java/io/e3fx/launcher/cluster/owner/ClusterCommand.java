@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.owner;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,9 @@ public sealed interface ClusterCommand {
 
     /** Temporarily delays all traffic between a member and its peers. */
     record Slow(String member, Duration by, Duration duration) implements ClusterCommand {}
+
+    /** Injects a fault that clients feel into one member, or into all running members if none is given. */
+    record Inject(Optional<String> member, ClientFault fault, Duration duration) implements ClusterCommand {}
 
     /** Clears the injected faults of one member, or of all members if none is given. */
     record Heal(Optional<String> member) implements ClusterCommand {}

@@ -1,6 +1,11 @@
 package io.e3fx.launcher.cluster.owner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,6 +28,16 @@ final class CommandCodec {
                 "isolate " + member + " " + TimeSpan.format(duration);
             case ClusterCommand.Slow(var member, var by, var duration) ->
                 "slow " + member + " " + TimeSpan.format(by) + " " + TimeSpan.format(duration);
+            case ClusterCommand.Inject(var member, var fault, var duration) ->
+                String.join(
+                                " ",
+                                "fault",
+                                fault.kind().toString(),
+                                URLEncoder.encode(fault.prefix(), UTF_8),
+                                TimeSpan.format(fault.delay()),
+                                fault.lease(),
+                                TimeSpan.format(duration))
+                        + member.map(name -> " " + name).orElse("");
             case ClusterCommand.Heal(var member) ->
                 "heal" + member.map(name -> " " + name).orElse("");
             case ClusterCommand.Add(var name) ->
@@ -58,6 +73,16 @@ final class CommandCodec {
             case "slow" -> {
                 require(rest.size() == 3, line);
                 yield new ClusterCommand.Slow(rest.get(0), TimeSpan.parse(rest.get(1)), TimeSpan.parse(rest.get(2)));
+            }
+            case "fault" -> {
+                require(rest.size() >= 5, line);
+                var fault = new ClientFault(
+                        ClientFault.Kind.parse(rest.get(0)),
+                        URLDecoder.decode(rest.get(1), UTF_8),
+                        TimeSpan.parse(rest.get(2)),
+                        rest.get(3));
+                yield new ClusterCommand.Inject(
+                        atMostOne(line, rest.subList(5, rest.size())), fault, TimeSpan.parse(rest.get(4)));
             }
             case "heal" -> new ClusterCommand.Heal(atMostOne(line, rest));
             case "add" -> new ClusterCommand.Add(atMostOne(line, rest));

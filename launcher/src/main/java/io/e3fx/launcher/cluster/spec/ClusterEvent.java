@@ -67,6 +67,9 @@ public sealed interface ClusterEvent {
     /** All traffic between a member and its peers is delayed until the fault expires or is healed. */
     record Slowed(String member, Duration by, Duration duration) implements ClusterEvent {}
 
+    /** A fault that clients feel was injected. */
+    record Injected(String member, String description) implements ClusterEvent {}
+
     /** A member's injected faults were cleared. */
     record Healed(String member) implements ClusterEvent {}
 

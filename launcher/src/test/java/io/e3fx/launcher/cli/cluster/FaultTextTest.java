@@ -19,7 +19,9 @@ class FaultTextTest {
                     fault(new Effect.Drop(), Optional.empty(), Duration.ofMillis(58_900)),
                     fault(new Effect.Delay(Duration.ofMillis(200)), Optional.empty(), Duration.ofSeconds(90)),
                     fault(new Effect.Refuse(), Optional.of("ad"), Duration.ofMillis(3))),
-            Duration.ofSeconds(-5));
+            Duration.ofSeconds(-5),
+            List.of(),
+            List.of());
 
     private static MemberFault fault(Effect effect, Optional<String> peer, Duration remaining) {
         return new MemberFault(effect, peer, Direction.BOTH, remaining);
@@ -30,7 +32,7 @@ class FaultTextTest {
         assertThat(FaultText.of(Optional.of(ALL)))
                 .isEqualTo(
                         "isolated for 58s, delayed by 200ms for 1m30s, some peer calls rejected for 1s, clock 5s behind");
-        assertThat(FaultText.of(Optional.of(new MemberFaults(List.of(), Duration.ZERO))))
+        assertThat(FaultText.of(Optional.of(new MemberFaults(List.of(), Duration.ZERO, List.of(), List.of()))))
                 .isEmpty();
         assertThat(FaultText.of(Optional.empty())).isEmpty();
     }
@@ -43,7 +45,8 @@ class FaultTextTest {
                                 + "\"remainingMillis\":58900},{\"effect\":\"delay\",\"delayMillis\":200,")
                 .contains("\"peer\":\"ad\"")
                 .endsWith("],\"clockShiftMillis\":-5000}");
-        assertThat(json(Optional.empty())).isEqualTo("{\"faults\":null,\"clockShiftMillis\":null}");
+        assertThat(json(Optional.empty()))
+                .isEqualTo("{\"faults\":null,\"clientFaults\":null,\"clockShiftMillis\":null}");
     }
 
     private static String json(Optional<MemberFaults> reported) {

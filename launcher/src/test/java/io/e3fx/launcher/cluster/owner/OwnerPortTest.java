@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.InputStream;
@@ -65,6 +66,10 @@ class OwnerPortTest {
                 new ClusterCommand.Pause("etcd3"),
                 new ClusterCommand.Resume("etcd3"),
                 new ClusterCommand.Isolate("etcd1", Duration.ofSeconds(90)),
+                new ClusterCommand.Inject(
+                        Optional.of("etcd1"),
+                        new ClientFault(ClientFault.Kind.DELAY, "/a b+%\n", Duration.ofSeconds(1), ""),
+                        Duration.ofHours(1)),
                 new ClusterCommand.Slow("etcd1", Duration.ofMillis(1500), Duration.ofHours(1)),
                 new ClusterCommand.Heal(Optional.of("etcd1")),
                 new ClusterCommand.Heal(Optional.empty()),

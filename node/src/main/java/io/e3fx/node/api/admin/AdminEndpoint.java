@@ -55,7 +55,7 @@ public final class AdminEndpoint implements Api {
      */
     public AdminEndpoint(ServedMember member, Optional<FaultInjection> faults, AdminGuard guard) {
         this.member = member;
-        this.faults = new AdminFaults(faults);
+        this.faults = new AdminFaults(faults, new StoreFaults(member));
         this.guard = guard;
         this.root = new RootSetup(member);
     }

@@ -4,6 +4,7 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.faults.ClientFault;
 import io.e3fx.node.faults.Direction;
 import io.e3fx.node.faults.Effect;
 import io.e3fx.node.faults.Fault;
@@ -11,10 +12,16 @@ import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.faults.ShiftedClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +32,18 @@ import org.slf4j.LoggerFactory;
 final class AdminFaults {
     private static final byte[] NO_BODY = new byte[0];
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    private static final String FULL = "the limit of " + Faults.MAX_ACTIVE + " active faults is reached";
     private static final Logger LOG = LoggerFactory.getLogger(AdminFaults.class);
 
     private final Optional<FaultInjection> injection;
 
-    AdminFaults(Optional<FaultInjection> injection) {
+    private final StoreFaults store;
+
+    /** The latest faults that have no duration, for the app's timeline. */
+    private final Queue<JsonObject> past = new ConcurrentLinkedQueue<>();
+
+    AdminFaults(Optional<FaultInjection> injection, StoreFaults store) {
+        this.store = store;
         this.injection = injection;
     }
 
@@ -54,7 +68,12 @@ final class AdminFaults {
             case "POST" -> inject(exchange, faults);
             case "DELETE" -> {
                 faults.traffic().heal();
-                LOG.info("all injected faults cleared");
+                if (exchange.target().query().equals("only=peers")) {
+                    LOG.info("injected peer faults cleared");
+                } else {
+                    faults.clients().heal();
+                    LOG.info("all injected faults cleared");
+                }
                 show(exchange, faults);
             }
             default -> exchange.respondMethodNotAllowed("GET,POST,DELETE");
@@ -83,11 +102,15 @@ final class AdminFaults {
         }
     }
 
-    private static void inject(ServerExchange exchange, FaultInjection faults) {
+    private void inject(ServerExchange exchange, FaultInjection faults) {
         try {
             RequestParameters form = form(exchange);
+            if (form.first("kind").isPresent()) {
+                injectForClients(exchange, form, faults);
+                return;
+            }
             Fault fault = new Fault(peer(form), directions(form), effect(form));
-            Duration duration = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.MAX_DURATION.toMillis()));
+            Duration duration = duration(form);
             if (faults.traffic().begin(fault, duration)) {
                 LOG.info(
                         "fault injected effect={} delayMillis={} direction={} peer={} durationMillis={}",
@@ -98,11 +121,91 @@ final class AdminFaults {
                         duration.toMillis());
                 show(exchange, faults);
             } else {
-                exchange.respondMessage(409, "the limit of " + Faults.MAX_ACTIVE + " active faults is reached");
+                exchange.respondMessage(409, FULL);
             }
         } catch (BadRequestException e) {
             exchange.respondMessage(400, String.valueOf(e.getMessage()));
         }
+    }
+
+    private void injectForClients(ServerExchange exchange, RequestParameters form, FaultInjection faults)
+            throws BadRequestException {
+        ClientFault fault = clientFault(form);
+        Consumer<CompletableFuture<String>> once = work -> exchange.whenDone(
+                work,
+                result -> {
+                    LOG.info("fault injected kind={} result={}", fault.kind().text(), result);
+                    Instant now = faults.clock().instant().minus(faults.clock().shift());
+                    past.add(json(fault).with("atMillis", now.toEpochMilli()));
+                    if (past.size() > Faults.MAX_ACTIVE) {
+                        past.remove();
+                    }
+                    exchange.respondMessage(200, result);
+                },
+                failure -> AdminEndpoint.respondFailure(exchange, failure));
+        switch (fault.kind()) {
+            case DISCONNECT ->
+                once.accept(CompletableFuture.completedFuture(
+                        "client connections closed: " + exchange.disconnectClients()));
+            case COMPACT -> once.accept(faults.clients().cutWatchesAfter(store::compact));
+            case EXPIRE_LEASES ->
+                once.accept(store.expireLeases(
+                        lease(form), fault.prefix(), exchange.resources().pool()));
+            case LOSE_RESPONSES, DELAY, STALL_WATCHES -> {
+                Duration duration = duration(form);
+                if (faults.clients().begin(fault, duration)) {
+                    LOG.info(
+                            "fault injected kind={} durationMillis={}",
+                            fault.kind().text(),
+                            duration.toMillis());
+                    show(exchange, faults);
+                } else {
+                    exchange.respondMessage(409, FULL);
+                }
+            }
+        }
+    }
+
+    /** Rejects unknown parameters, because a misspelt limit would otherwise expire all leases. */
+    private static ClientFault clientFault(RequestParameters form) throws BadRequestException {
+        List<String> kinds =
+                Stream.of(ClientFault.Kind.values()).map(ClientFault.Kind::text).toList();
+        String name = form.firstText("kind").orElseThrow();
+        ClientFault.Kind kind = Stream.of(ClientFault.Kind.values())
+                .filter(one -> one.text().equals(name))
+                .findAny()
+                .orElseThrow(() -> new BadRequestException("kind must be one of " + String.join(", ", kinds)));
+        Set<String> allowed = switch (kind) {
+            case LOSE_RESPONSES, STALL_WATCHES -> Set.of("kind", "prefix", "lastingMillis");
+            case DELAY -> Set.of("kind", "prefix", "lastingMillis", "delayMillis");
+            case DISCONNECT, COMPACT -> Set.of("kind");
+            case EXPIRE_LEASES -> Set.of("kind", "prefix", "lease");
+        };
+        for (RequestParameters.Parameter given : form.parameters()) {
+            if (!allowed.contains(given.name())) {
+                throw new BadRequestException(given.name() + " does not apply to " + kind.text());
+            }
+        }
+        return new ClientFault(
+                kind,
+                form.firstText("prefix").orElse(""),
+                kind == ClientFault.Kind.DELAY ? delay(form) : Duration.ZERO);
+    }
+
+    private static Optional<Long> lease(RequestParameters form) throws BadRequestException {
+        try {
+            return form.firstText("lease").map(id -> Long.parseUnsignedLong(id, 16));
+        } catch (NumberFormatException _) {
+            throw new BadRequestException("lease must be a hexadecimal lease ID");
+        }
+    }
+
+    private static Duration duration(RequestParameters form) throws BadRequestException {
+        return Duration.ofMillis(number(form, "lastingMillis", 1, Faults.MAX_DURATION.toMillis()));
+    }
+
+    private static Duration delay(RequestParameters form) throws BadRequestException {
+        return Duration.ofMillis(number(form, "delayMillis", 1, MAX_DELAY.toMillis()));
     }
 
     private static RequestParameters form(ServerExchange exchange) throws BadRequestException {
@@ -138,7 +241,7 @@ final class AdminFaults {
         return switch (form.firstText("effect").orElse("")) {
             case "drop" -> new Effect.Drop();
             case "refuse" -> new Effect.Refuse();
-            case "delay" -> new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, MAX_DELAY.toMillis())));
+            case "delay" -> new Effect.Delay(delay(form));
             default -> throw new BadRequestException("effect must be drop, delay or refuse");
         };
     }
@@ -156,11 +259,24 @@ final class AdminFaults {
         throw new BadRequestException("%s must be a number from %d to %d".formatted(name, min, max));
     }
 
-    private static void show(ServerExchange exchange, FaultInjection faults) {
+    private void show(ServerExchange exchange, FaultInjection faults) {
         List<JsonObject> active =
                 faults.traffic().active().stream().map(AdminFaults::json).toList();
         long shiftMillis = faults.clock().shift().toMillis();
-        exchange.respondJson(200, JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis));
+        List<JsonObject> clients = faults.clients().active().stream()
+                .map(one -> json(one.fault())
+                        .with("remainingMillis", one.remaining().toMillis()))
+                .toList();
+        JsonObject json = JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis);
+        json = clients.isEmpty() ? json : json.with("clientFaults", clients);
+        exchange.respondJson(200, past.isEmpty() ? json : json.with("pastFaults", List.copyOf(past)));
+    }
+
+    private static JsonObject json(ClientFault fault) {
+        return JsonObject.EMPTY
+                .with("kind", fault.kind().text())
+                .with("prefix", fault.prefix())
+                .with("delayMillis", fault.delay().toMillis());
     }
 
     private static JsonObject json(Faults.Active active) {

@@ -1,6 +1,11 @@
 package io.e3fx.node.api.http;
 
+import io.e3fx.node.api.http.connection.ClientEndPoint;
+import io.e3fx.node.faults.ClientFaults;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
 
 /**
  * The resources that all requests of a server share.
@@ -10,16 +15,34 @@ import java.util.concurrent.Executor;
  * @param events sends streaming responses, separately so that they and other responses do not delay each other
  * @param bodies the memory budget for request bodies
  * @param responses the memory budget for response buffers that clients have not read yet
+ * @param faults empty if fault injection is disabled
  */
 public record Resources(
-        Executor pool, SerialExecutor completions, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {
+        Executor pool,
+        SerialExecutor completions,
+        SerialExecutor events,
+        BodyMemory bodies,
+        BodyMemory responses,
+        Optional<ClientFaults> faults) {
+    /** The user agent of the launcher and the app, which no fault affects. */
+    private static final String MONITOR = "e3fx";
 
-    public static Resources on(Executor pool, ApiLimits limits) {
+    public static Resources on(Executor pool, ApiLimits limits, Optional<ClientFaults> faults) {
         return new Resources(
                 pool,
                 new SerialExecutor(pool),
                 new SerialExecutor(pool),
                 new BodyMemory(limits.bodyBytes()),
-                new BodyMemory(limits.responseBytes()));
+                new BodyMemory(limits.responseBytes()),
+                faults);
+    }
+
+    /** Returns the faults that may affect a request and, unless it is exempt, exposes its connection to them. */
+    public Optional<ClientFaults> faultsFor(Request request) {
+        if (faults.isEmpty() || MONITOR.equals(request.getHeaders().get(HttpHeader.USER_AGENT))) {
+            return Optional.empty();
+        }
+        ClientEndPoint.expose(request);
+        return faults;
     }
 }

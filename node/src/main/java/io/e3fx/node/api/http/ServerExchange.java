@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.connection.ClientCertificate;
+import io.e3fx.node.api.http.connection.ClientEndPoint;
+import io.e3fx.node.api.http.connection.DisconnectNotifier;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import io.e3fx.node.stats.RecordedCall;
 import java.nio.ByteBuffer;
@@ -108,6 +111,35 @@ public final class ServerExchange {
                         onFailure.accept(failure);
                     }
                 })));
+    }
+
+    /** See {@link Resources#faultsFor}. */
+    public Optional<ClientFaults> faults() {
+        return resources.faultsFor(request);
+    }
+
+    /** See {@link ClientEndPoint#closeExposed}. */
+    public int disconnectClients() {
+        return ClientEndPoint.closeExposed(request);
+    }
+
+    /** Runs {@code rest} once the hold of an injected fault has ended, if there is one, or the client has disconnected. */
+    public void after(Optional<CompletableFuture<Void>> hold, Runnable rest) {
+        if (hold.isEmpty()) {
+            rest.run();
+            return;
+        }
+        CompletableFuture<Void> held = hold.get();
+        Optional<DisconnectNotifier> client = DisconnectNotifier.of(request);
+        request.addIdleTimeoutListener(_ -> false);
+        client.ifPresent(notifier -> notifier.onDisconnect(() -> held.complete(null)));
+        whenDone(
+                held,
+                _ -> {
+                    client.ifPresent(DisconnectNotifier::stopDetecting);
+                    rest.run();
+                },
+                this::fail);
     }
 
     /** Runs long work on the thread pool. */

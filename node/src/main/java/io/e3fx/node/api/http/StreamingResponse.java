@@ -2,6 +2,8 @@ package io.e3fx.node.api.http;
 
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
@@ -18,6 +20,7 @@ public final class StreamingResponse {
     private final Sender sender = new Sender();
     private volatile @Nullable Source source;
     private volatile boolean started;
+    private volatile Supplier<Optional<CompletableFuture<Void>>> stall = Optional::empty;
 
     /** Supplies the pieces of the response. */
     public interface Source {
@@ -33,8 +36,9 @@ public final class StreamingResponse {
         this.threads = threads;
     }
 
-    /** Sends the headers and starts streaming. */
-    public void begin(ContentType contentType, Source pieces) {
+    /** Sends the headers and starts streaming. No piece is sent while {@code holds} returns the hold of an injected fault. */
+    public void begin(ContentType contentType, Source pieces, Supplier<Optional<CompletableFuture<Void>>> holds) {
+        stall = holds;
         source = pieces;
         exchange.recorded().ifPresent(call -> {
             call.watchOpened(0);
@@ -59,6 +63,7 @@ public final class StreamingResponse {
         private boolean headersSent;
         private boolean detectsDisconnect;
         private boolean finished;
+        private Optional<CompletableFuture<Void>> hold = Optional.empty();
 
         @Override
         protected Action process() {
@@ -78,7 +83,10 @@ public final class StreamingResponse {
                 detectsDisconnect = true; // Start only after the headers, or a half-closed client gets an error.
                 detectDisconnect();
             }
-            Optional<ServerExchange.Piece> next = pieces.next();
+            hold.ifPresent(earlier -> earlier.cancel(false));
+            hold = stall.get();
+            var _ = hold.map(held -> held.thenRun(StreamingResponse.this::wakeUp));
+            Optional<ServerExchange.Piece> next = hold.isPresent() ? Optional.empty() : pieces.next();
             if (next.isEmpty()) {
                 return Action.IDLE;
             }
@@ -107,6 +115,7 @@ public final class StreamingResponse {
         }
 
         private void cleanUp() {
+            hold.ifPresent(held -> held.cancel(false));
             Source left = source;
             if (left != null) {
                 left.close();

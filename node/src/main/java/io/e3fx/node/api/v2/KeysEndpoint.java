@@ -1,12 +1,15 @@
 package io.e3fx.node.api.v2;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.RequestTarget;
 import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.faults.ClientFault;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.stats.ReadCounts;
 import io.e3fx.node.stats.RecordedKeys;
@@ -18,6 +21,8 @@ import io.e3fx.node.v2.Lookup;
 import io.e3fx.node.v2.TreeNode;
 import io.e3fx.node.v2.V2Event;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** {@code /v2/keys}: reads, writes and watches of keys (v2 API, api.md). Thread-safe; nothing here blocks. */
 final class KeysEndpoint {
@@ -105,7 +110,24 @@ final class KeysEndpoint {
                 parameters.isRecursive() ? AccessRequest.Depth.RECURSIVE : AccessRequest.Depth.NODE);
     }
 
+    /** Returns the hold of an injected fault that affects the request. */
+    static Optional<CompletableFuture<Void>> hold(
+            ClientFault.Kind kind, ServerExchange exchange, KeyParameters parameters) {
+        return exchange.faults()
+                .flatMap(faults -> faults.hold(kind, prefix -> {
+                    String key = new String(exchange.target().bytesAfter(PREFIX), UTF_8);
+                    boolean isDirectory =
+                            parameters.isRecursive() || exchange.method().equals("POST");
+                    return key.startsWith(prefix)
+                            || (isDirectory && prefix.startsWith(key.endsWith("/") ? key : key + "/"));
+                }));
+    }
+
     private void serve(ServerExchange exchange, KeyParameters parameters) {
+        exchange.after(hold(ClientFault.Kind.DELAY, exchange, parameters), () -> execute(exchange, parameters));
+    }
+
+    private void execute(ServerExchange exchange, KeyParameters parameters) {
         KeyPath key = key(exchange.target());
         Instant now = context.clock().instant();
         switch (exchange.method()) {
@@ -191,6 +213,13 @@ final class KeysEndpoint {
         switch (committed.outcome()) {
             case KeyOutcome.Rejected(var error) -> ErrorResponse.send(exchange, error);
             case KeyOutcome.Done(V2Event event) -> {
+                var lost = hold(ClientFault.Kind.LOSE_RESPONSES, exchange, parameters);
+                if (lost.isPresent()) {
+                    exchange.after(
+                            lost,
+                            () -> ConsensusFailure.respond(exchange, new CommitUnknownException("injected fault")));
+                    return;
+                }
                 V2Headers.addState(exchange, event.etcdIndex(), committed.applied());
                 JsonBytes json = parameters.isNoValueOnSuccess() && !event.isRemoval()
                         ? KeyJson.actionOnly(event.action())

@@ -21,6 +21,7 @@ import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Rpc;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import io.e3fx.node.stats.RecordedCall;
 import io.e3fx.node.stats.RecordedKeys;
@@ -96,7 +97,7 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
         }
     }
 
-    private record Span(ByteString key, ByteString end) {}
+    record Span(ByteString key, ByteString end) {}
 
     /** Of a transaction's keys, prefers a range, which is the likely cause of its cost. */
     private static RecordedKeys keys(Message request) {
@@ -110,7 +111,7 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
                 .orElse(RecordedKeys.NONE);
     }
 
-    private static Stream<Span> spans(Message request) {
+    static Stream<Span> spans(Message request) {
         return switch (request) {
             case RangeRequest range -> span(range.getKey(), range.getRangeEnd());
             case PutRequest put -> span(put.getKey(), ByteString.EMPTY);
@@ -179,6 +180,11 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     @Override
     public Optional<String> certifiedUser() {
         return call.certifiedUser();
+    }
+
+    @Override
+    public Optional<ClientFaults> faults() {
+        return call.faults();
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Maps failures to gRPC statuses. The messages match etcd's, because clients identify errors by their text. */
 final class Statuses {
     private static final Logger LOG = LoggerFactory.getLogger(Statuses.class);
-    private static final CallStatus TIMED_OUT = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
+    static final CallStatus TIMED_OUT = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
 
     /** The errors for membership changes that would cause quorum loss. */
     private static final Map<String, StatusCode> ENDANGERED_QUORUM = Map.of(

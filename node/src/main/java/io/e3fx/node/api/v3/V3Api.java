@@ -53,9 +53,9 @@ public final class V3Api {
         methods.addAll(new ElectionService(waiting).methods());
         LearnerRestriction learner = new LearnerRestriction(member);
         return methods.stream()
-                .<Rpc<?, ?>>map(method -> RecordedStream.on(
+                .<Rpc<?, ?>>map(method -> FaultyStream.on(RecordedStream.on(
                         learner.enforcedOn(leader.enforcedOn(method)),
-                        member.stats().clients()))
+                        member.stats().clients())))
                 .toList();
     }
 }

@@ -11,6 +11,8 @@ import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.LazyMessage;
+import io.e3fx.node.faults.ClientFault;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
@@ -38,6 +40,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private static final CallStatus FRAGMENTS_DROPPED =
             new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
+
+    private static final CallStatus CUT =
+            new CallStatus(StatusCode.UNAVAILABLE, "e3fx: watch cut by an injected fault");
 
     /** The lowest possible key, which etcd substitutes for an empty key. */
     private static final ByteString LOWEST_KEY = ByteString.of("\0");
@@ -86,12 +91,21 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private Optional<CompletableFuture<Void>> timer = Optional.empty();
 
+    private final Optional<ClientFaults> faults;
+    private final Optional<CompletableFuture<Void>> cut;
+
+    /** The watchers that an injected fault has stalled. Each is queued again when its hold ends. */
+    private final Map<Watcher, CompletableFuture<Void>> stalled = new HashMap<>();
+
     WatcherStream(Call call, ServiceContext context, StoreFeed feed, Duration progressInterval) {
         this.call = call;
         this.readyQueue = new ReadyWatchers(call);
         this.context = context;
         this.feed = feed;
         this.progressInterval = progressInterval;
+        faults = call.faults();
+        cut = faults.map(ClientFaults::nextCut);
+        var _ = cut.map(hold -> hold.thenRun(call::wakeUp));
     }
 
     @Override
@@ -182,6 +196,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private void remove(Watcher watcher) {
         watchers.remove(watcher.id());
         feed.leave(watcher);
+        Optional.ofNullable(stalled.remove(watcher)).ifPresent(hold -> hold.cancel(false));
     }
 
     private void startTimer() {
@@ -197,6 +212,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     @Override
     public Next<Message> next() {
         readyQueue.awake();
+        if (cut.isPresent() && cut.get().isDone()) {
+            return new Next.End<>(CUT);
+        }
         if (fragments.isPresent()) {
             WatchFragmenter rest = fragments.get().get();
             return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Response<>(nextFragment(rest));
@@ -230,7 +248,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         while (true) {
             if (progressRequestedAt.isPresent() && watchersUntilCheck-- == 0) {
                 long seen = seenByAll();
-                if (seen >= progressRequestedAt.getAsLong()) {
+                if (seen >= progressRequestedAt.getAsLong()
+                        && watchers.values().stream().noneMatch(this::stall)) {
                     progressRequestedAt = OptionalLong.empty();
                     return Optional.of(response(NO_ID, seen).build());
                 }
@@ -240,11 +259,29 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             if (watcher == null) {
                 return Optional.empty();
             }
-            Optional<Message> response = watchers.get(watcher.id()) == watcher ? update(watcher) : Optional.empty();
+            Optional<Message> response =
+                    watchers.get(watcher.id()) == watcher && !stall(watcher) ? update(watcher) : Optional.empty();
             if (response.isPresent()) {
                 return response;
             }
         }
+    }
+
+    /** Sets the watcher aside if an injected fault stalls it, and returns whether it did. */
+    private boolean stall(Watcher watcher) {
+        if (faults.isEmpty() || faults.get().isIdle()) {
+            return false;
+        }
+        Optional<CompletableFuture<Void>> hold =
+                faults.get().hold(ClientFault.Kind.STALL_WATCHES, watcher.keys()::touches);
+        hold.ifPresent(held -> {
+            Optional.ofNullable(stalled.put(watcher, held)).ifPresent(earlier -> earlier.cancel(false));
+            var _ = held.thenRun(() -> {
+                readyQueue.add(watcher);
+                readyQueue.wakeUp();
+            });
+        });
+        return hold.isPresent();
     }
 
     /** Returns the revision up to which all watchers have sent their events. */
@@ -305,7 +342,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     @Override
     public void close() {
-        watchers.values().forEach(feed::leave);
+        List.copyOf(watchers.values()).forEach(this::remove);
+        cut.ifPresent(hold -> hold.cancel(false));
         timer.ifPresent(started -> started.cancel(false));
     }
 }

@@ -7,7 +7,10 @@ import io.e3fx.node.RawClient;
 import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +41,56 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @Test
+    void v2ClientsFeelFaultsUntilHealed() throws IOException {
+        request("POST", FAULTS + "?kind=lose-responses&prefix=/a/&lastingMillis=600000");
+        request("POST", FAULTS + "?kind=stall-watches&prefix=/a/&lastingMillis=600000");
+        request("POST", FAULTS + "?kind=delay&prefix=/slow&delayMillis=60000&lastingMillis=600000");
+        try (RawClient writer = new RawClient(node.port());
+                RawClient watcher = new RawClient(node.port());
+                RawClient reader = new RawClient(node.port())) {
+            assertThat(writer.send("PUT", "/v2/keys/b?value=1").response().status())
+                    .isEqualTo(201);
+            watcher.send("GET", "/v2/keys/a?wait=true&recursive=true").head();
+            writer.send("PUT", "/v2/keys/a/k?value=1");
+            reader.send("GET", "/v2/keys/slow");
+            assertThat(client.send("GET", "/v2/keys/a/k?wait=true&waitIndex=1", "User-Agent: e3fx")
+                            .response()
+                            .body())
+                    .contains("/a/k");
+            request("DELETE", FAULTS + "?only=peers");
+            assertThat(List.of(writer.isSilent(), watcher.isSilent(), reader.isSilent()))
+                    .containsOnly(true);
+
+            request("DELETE", FAULTS);
+            assertThat(writer.response().body()).contains("request timed out");
+            assertThat(watcher.chunk()).contains("/a/k");
+            assertThat(reader.response().status()).isEqualTo(404);
+            assertThat(writer.send("PUT", "/v2/keys/a/k?value=2").response().status())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void disconnectReleasesWatchersAndSparesMonitoring() throws IOException {
+        try (RawClient monitor = new RawClient(node.port());
+                RawClient watcher = new RawClient(node.port())) {
+            monitor.send("GET", "/v2/keys/", "User-Agent: e3fx").response();
+            watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
+            request("PUT", "/v2/keys/a?value=1");
+            assertThat(watcher.chunk()).contains("/a");
+
+            assertThat(request("POST", FAULTS + "?kind=disconnect").body()).contains("client connections closed: 1");
+            assertThat(watcher.isAtEnd()).isTrue();
+            assertThat(monitor.send("GET", FAULTS, TOKEN).response().body()).contains("pastFaults");
+            while (node.hub().watchers() > 0) {
+                assertThat(Thread.interrupted()).isFalse();
+                LockSupport.parkNanos(1_000_000);
+            }
+        }
+    }
+
+    @Test
     void setsAndClearsClockSkew() throws IOException {
         assertThat(request("POST", CLOCK + "?shiftMillis=-90000").body())
                 .isEqualTo("{\"faults\":[],\"clockShiftMillis\":-90000}");
@@ -57,6 +110,10 @@ final class AdminFaultsWireTest extends WireTest {
                     faults?effect=drop&direction=up&lastingMillis=5, 'direction must be in, out or both'
                     faults?effect=drop&peer=x&lastingMillis=5, peer must be a member ID
                     faults?effect=drop&peer=%zz&lastingMillis=5, invalid query string
+                    faults?kind=x, 'kind must be one of lose-responses, delay, disconnect, stall-watches, compact, expire-leases'
+                    faults?kind=delay&lastingMillis=5, delayMillis must be a number from 1 to 60000
+                    faults?kind=expire-leases&leese=1, leese does not apply to expire-leases
+                    faults?kind=expire-leases&lease=, lease must be a hexadecimal lease ID
                     clock, shiftMillis must be a number from -31622400000 to 31622400000
                     clock?shiftMillis=x, shiftMillis must be a number from -31622400000 to 31622400000
                     """)

@@ -122,7 +122,7 @@ final class JettyChannel implements GrpcChannel {
         }
         Request request = http.newRequest(URI.create(Transport.reachable(start.endpoint(), options) + start.path()))
                 .method(HttpMethod.POST)
-                .agent("e3fx")
+                .agent(options.userAgent())
                 .idleTimeout(start.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .headers(fields -> {
                     fields.put("te", "trailers");

@@ -106,7 +106,7 @@ final class V3Session implements AutoCloseable {
     }
 
     private ClientOptions options() throws V3CommandException {
-        ClientOptions options = ClientOptions.defaults().withLimits(limits());
+        ClientOptions options = ClientOptions.defaults().asEtcdctl().withLimits(limits());
         try {
             TlsFiles files = tlsFiles();
             if (files.isConfigured()) {

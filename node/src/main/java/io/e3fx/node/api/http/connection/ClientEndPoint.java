@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 
@@ -17,6 +20,7 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     private final DisconnectWatch disconnectWatch;
     private final WriteCoalescer writes = new WriteCoalescer(buffers -> super.flush(buffers));
     private volatile boolean isDrained;
+    private volatile boolean isExposed;
 
     public ClientEndPoint(
             SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
@@ -26,9 +30,28 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
 
     /** Returns the write buffer of the socket underneath {@code endPoint}, which may be a TLS end point. */
     public static WriteCoalescer writesBelow(EndPoint endPoint) {
-        return endPoint instanceof EndPoint.Wrapper tls
-                ? writesBelow(tls.unwrap())
-                : ((ClientEndPoint) endPoint).writes;
+        return below(endPoint).writes;
+    }
+
+    private static ClientEndPoint below(EndPoint endPoint) {
+        return endPoint instanceof EndPoint.Wrapper tls ? below(tls.unwrap()) : (ClientEndPoint) endPoint;
+    }
+
+    /** Lets {@link #closeExposed} close the request's connection. */
+    public static void expose(Request request) {
+        below(request.getConnectionMetaData().getConnection().getEndPoint()).isExposed = true;
+    }
+
+    /** Closes the server's exposed connections, except that of the request, and returns their number. */
+    public static int closeExposed(Request request) {
+        var own = request.getConnectionMetaData();
+        List<EndPoint> exposed = Stream.of(own.getConnector().getServer().getConnectors())
+                .flatMap(connector -> connector.getConnectedEndPoints().stream())
+                .filter(other -> below(other).isExposed
+                        && !other.equals(below(own.getConnection().getEndPoint())))
+                .toList();
+        exposed.forEach(EndPoint::close);
+        return exposed.size();
     }
 
     @Override

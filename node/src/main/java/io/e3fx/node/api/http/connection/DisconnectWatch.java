@@ -122,6 +122,14 @@ final class DisconnectWatch {
             action.run();
         }
 
+        /** Reports a connection that the member itself has closed. */
+        @Override
+        public void failed(Throwable cause) {
+            if (!endPoint.isOpen() && !(cause instanceof CancellationException)) {
+                action.run();
+            }
+        }
+
         /** Returns false at end of stream or when the read-ahead buffer is full. */
         private boolean readAhead() {
             ByteBuffer more = BufferUtil.allocate(MAX_READ_AHEAD_BYTES - ahead.length);

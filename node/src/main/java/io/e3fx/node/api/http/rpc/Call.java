@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http.rpc;
 
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -38,4 +39,9 @@ public interface Call {
 
     /** Reports the user whose credentials have been verified. */
     default void authenticated(String user) {}
+
+    /** The injected faults; empty if the caller is exempt or fault injection is disabled. */
+    default Optional<ClientFaults> faults() {
+        return Optional.empty();
+    }
 }

@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,6 +118,11 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     @Override
     public ClientStats.Origin origin() {
         return ServerExchange.origin(request);
+    }
+
+    @Override
+    public Optional<ClientFaults> faults() {
+        return resources.faultsFor(request);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.RpcLimits;
 import io.e3fx.node.api.http.gateway.Gateway;
 import io.e3fx.node.api.http.grpc.GrpcHandler;
 import io.e3fx.node.api.http.rpc.Rpcs;
+import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.Metrics;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -42,6 +43,17 @@ public final class ApiServer implements AutoCloseable {
      * @param methods the methods served over gRPC and the gateway
      */
     public ApiServer(ApiSettings settings, ApiLimits limits, Metrics metrics, List<Api> apis, Rpcs methods) {
+        this(settings, limits, metrics, apis, methods, Optional.empty());
+    }
+
+    /** Creates a server whose clients feel the given faults. */
+    public ApiServer(
+            ApiSettings settings,
+            ApiLimits limits,
+            Metrics metrics,
+            List<Api> apis,
+            Rpcs methods,
+            Optional<ClientFaults> faults) {
         int listeners = settings.listeners().size();
         QueuedThreadPool pool = new QueuedThreadPool(THREADS_PER_LISTENER * listeners + OTHER_THREADS);
         pool.setName("http");
@@ -49,7 +61,7 @@ public final class ApiServer implements AutoCloseable {
         pool.setReservedThreads(0);
         server = new Server(pool);
         server.setDynamic(false);
-        Resources resources = Resources.on(pool, limits);
+        Resources resources = Resources.on(pool, limits, faults);
         List<Api> all = new ArrayList<>(apis);
         Rpcs counted = methods.counted(metrics.calls());
         all.add(new Gateway(counted, limits.rpc()));

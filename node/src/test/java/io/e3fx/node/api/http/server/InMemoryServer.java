@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
@@ -61,7 +62,8 @@ public final class InMemoryServer implements AutoCloseable {
         server = new Server(new Pool(threads), null, ByteBufferPool.NON_POOLING);
         List<Api> all = new ArrayList<>(apis);
         all.add(new Gateway(this.methods, limits.rpc()));
-        server.setHandler(new RequestRouter(settings, limits, metrics.http(), Resources.on(threads, limits), all));
+        server.setHandler(new RequestRouter(
+                settings, limits, metrics.http(), Resources.on(threads, limits, Optional.empty()), all));
         server.setErrorHandler(new JettyErrors());
         connector = new LocalConnector(
                 server, null, null, null, 0, new ClientConnection.Factory(ApiServer.configuration(limits)));

@@ -141,8 +141,9 @@ public final class ConnectionOptions {
      */
     ClientOptions clientOptions(Console console) throws IOException {
         Duration limit = timeout.isPositive() ? timeout : NO_TIMEOUT;
-        ClientOptions options =
-                ClientOptions.defaults().withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
+        ClientOptions options = ClientOptions.defaults()
+                .asEtcdctl()
+                .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
         TlsFiles files = tlsFiles();
         if (files.isConfigured()) {
             options = options.withTls(files.context());

@@ -1,0 +1,92 @@
+package io.e3fx.node.api.admin;
+
+import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.machine.NotCommittedException;
+import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.V3Leases;
+import io.e3fx.node.v3.V3Outcome;
+import io.e3fx.node.v3.V3Request;
+import io.e3fx.node.v3.V3Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Gatherers;
+
+/** The faults that change the cluster's v3 store. Each returns a description of what it did. */
+record StoreFaults(ServedMember member) {
+    private static final int MAX_LEASES_PER_ENTRY = 1000;
+
+    /**
+     * Compacts all history. A watch that is up to date resumes at the next revision, which must be older than the
+     * compacted one. So this first adds two revisions, by creating and deleting a key.
+     */
+    CompletableFuture<String> compact() {
+        ByteString key = ByteString.of("/_e3fx/compact/" + UUID.randomUUID());
+        // Proposed together, so that the key is deleted even if the outcome of the put is unknown.
+        return propose(new V3Request.Put(key, ByteString.EMPTY, 0, Set.of()))
+                .thenCombine(
+                        propose(new V3Request.DeleteRange(KeyRange.of(key), Set.of())),
+                        (_, deleted) -> deleted.revision())
+                .thenCompose(revision -> propose(new V3Request.Compact(revision))
+                        .thenApply(_ -> "watches cut, history compacted to revision " + revision));
+    }
+
+    /** Expires the given lease or all leases; with a prefix, only those that have such a key. */
+    CompletableFuture<String> expireLeases(Optional<Long> id, String prefix, Executor pool) {
+        return member.consensus()
+                .readBarrier()
+                .thenComposeAsync(
+                        applied -> {
+                            V3Leases leases = applied.state().v3().leases();
+                            if (id.isPresent() && !leases.byId().containsKey(id.get())) {
+                                return rejected("lease %x not found".formatted(id.get()));
+                            }
+                            return expire(
+                                    leases.byId().values().stream()
+                                            .filter(lease -> id.isEmpty() || id.get() == lease.id())
+                                            .filter(lease -> prefix.isEmpty()
+                                                    || lease.keys().stream()
+                                                            .anyMatch(key -> KeyRange.of(key)
+                                                                    .touches(prefix)))
+                                            .map(lease -> new V3Leases.Run(lease.id(), leases.start(lease)))
+                                            .toList(),
+                                    leases.restart());
+                        },
+                        pool);
+    }
+
+    private CompletableFuture<String> expire(List<V3Leases.Run> runs, long restart) {
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (var batch : runs.stream()
+                .gather(Gatherers.windowFixed(MAX_LEASES_PER_ENTRY))
+                .toList()) {
+            done = done.thenCompose(_ -> propose(new V3Request.LeaseExpire(batch)));
+        }
+        return done.thenCompose(
+                _ -> member.consensus().applied().state().v3().leases().restart() == restart
+                        ? CompletableFuture.completedFuture("leases expired: " + runs.size())
+                        : rejected("a new leader restarted the leases, so some may remain: try again"));
+    }
+
+    private <R extends V3Response> CompletableFuture<R> propose(V3Request<R> request) {
+        if (member.consensus().applied().state().format() == DataFormat.ONE) {
+            return rejected("the cluster has no v3 store yet");
+        }
+        return member.consensus()
+                .propose(new Command.V3Operation<>(request, member.clock().instant()))
+                .thenCompose(committed -> switch (committed.outcome()) {
+                    case V3Outcome.Succeeded<R>(R response) -> CompletableFuture.completedFuture(response);
+                    case V3Outcome.Rejected<R>(var rejection) -> rejected(rejection.text());
+                });
+    }
+
+    private static <T> CompletableFuture<T> rejected(String reason) {
+        return CompletableFuture.failedFuture(new NotCommittedException(reason));
+    }
+}

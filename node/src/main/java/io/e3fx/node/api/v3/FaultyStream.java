@@ -1,0 +1,133 @@
+package io.e3fx.node.api.v3;
+
+import com.google.protobuf.Message;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.rpc.BidiStream;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Rpc;
+import io.e3fx.node.faults.ClientFault;
+import io.e3fx.node.faults.ClientFaults;
+import io.e3fx.node.v3.KeyRange;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Applies injected faults to a call: delays its requests, or loses the response to its write. */
+final class FaultyStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
+    /** Further requests of a stream stay unread, so their delay starts later. */
+    private static final int MAX_DELAYED = 128;
+
+    private static final Set<String> WRITES = Set.of(
+            "PutRequest",
+            "DeleteRangeRequest",
+            "LeaseGrantRequest",
+            "LeaseRevokeRequest",
+            "LockRequest",
+            "UnlockRequest",
+            "CampaignRequest",
+            "ProclaimRequest",
+            "ResignRequest");
+
+    private record Delayed(Optional<CompletableFuture<Void>> hold, Runnable delivery) {}
+
+    private final Call call;
+    private final ClientFaults faults;
+    private final BidiStream<Q, R> delegate;
+    private final Queue<Delayed> delayed = new ArrayDeque<>();
+    private Optional<Q> write = Optional.empty();
+    private Optional<CompletableFuture<Void>> lost = Optional.empty();
+
+    private FaultyStream(Call call, ClientFaults faults, BidiStream<Q, R> delegate) {
+        this.call = call;
+        this.faults = faults;
+        this.delegate = delegate;
+    }
+
+    static <Q extends Message, R extends Message> Rpc<Q, R> on(Rpc<Q, R> method) {
+        return method.openedBy(call -> {
+            BidiStream<Q, R> stream = method.opener().open(call);
+            Optional<ClientFaults> faults = call.faults();
+            return faults.isEmpty() || (faults.get().isIdle() && method.kind() != Rpc.Kind.BIDIRECTIONAL)
+                    ? stream
+                    : new FaultyStream<>(call, faults.get(), stream);
+        });
+    }
+
+    @Override
+    public boolean acceptsRequests() {
+        return delayed.size() < MAX_DELAYED && delegate.acceptsRequests();
+    }
+
+    @Override
+    public void receive(Q request) {
+        write = Optional.of(request).filter(FaultyStream::isWrite);
+        delayed.add(new Delayed(hold(ClientFault.Kind.DELAY, request), () -> delegate.receive(request)));
+    }
+
+    @Override
+    public void receivedAll() {
+        delayed.add(new Delayed(Optional.empty(), delegate::receivedAll));
+    }
+
+    @Override
+    public Next<R> next() {
+        if (lost.isPresent()) {
+            return lost.get().isDone() ? new Next.End<>(Statuses.TIMED_OUT) : new Next.Nothing<>();
+        }
+        Next<R> next;
+        do {
+            if (isDue()) {
+                delayed.remove().delivery().run();
+            }
+            next = delegate.next();
+        } while (next instanceof Next.Nothing && isDue());
+        if (next instanceof Next.Response && write.isPresent()) {
+            lost = hold(ClientFault.Kind.LOSE_RESPONSES, write.get());
+        }
+        return lost.isPresent() ? next() : next;
+    }
+
+    private boolean isDue() {
+        return !delayed.isEmpty()
+                && delayed.element().hold().map(CompletableFuture::isDone).orElse(true)
+                && delegate.acceptsRequests();
+    }
+
+    private Optional<CompletableFuture<Void>> hold(ClientFault.Kind kind, Q request) {
+        Optional<CompletableFuture<Void>> hold = faults.hold(
+                kind,
+                prefix -> RecordedStream.spans(request)
+                        .anyMatch(span -> new KeyRange(KvMessages.bytes(span.key()), KvMessages.bytes(span.end()))
+                                .touches(prefix)));
+        var _ = hold.map(held -> held.thenRun(call::wakeUp));
+        return hold;
+    }
+
+    private static boolean isWrite(Message request) {
+        return request instanceof TxnRequest txn
+                ? Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .anyMatch(op -> !op.hasRequestRange())
+                : WRITES.contains(request.getClass().getSimpleName());
+    }
+
+    @Override
+    public void sending(int bytes) {
+        delegate.sending(bytes);
+    }
+
+    @Override
+    public void endsWith(CallStatus status) {
+        delegate.endsWith(status);
+    }
+
+    @Override
+    public void close() {
+        delayed.forEach(request -> request.hold().ifPresent(hold -> hold.cancel(false)));
+        lost.ifPresent(hold -> hold.cancel(false));
+        delegate.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.e3fx.node.faults;
+
+import io.e3fx.node.faults.ClientFault.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The active faults in client traffic. An affected call waits for a <em>hold</em>, a future that completes when the call
+ * may continue. A call that ends earlier must cancel its holds. Thread-safe and non-blocking.
+ */
+public final class ClientFaults {
+    private record Timed(ClientFault fault, long endNanos) {}
+
+    public record Active(ClientFault fault, Duration remaining) {}
+
+    /** For each hold, an action that releases it if its fault has ended. */
+    private final Set<Runnable> releases = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger pendingCuts = new AtomicInteger();
+    private final AtomicInteger cuts = new AtomicInteger();
+    private volatile List<Timed> faults = List.of();
+
+    /**
+     * Activates a fault, replacing one of the same kind and prefix.
+     *
+     * @return false if {@link Faults#MAX_ACTIVE} faults are already active
+     */
+    public synchronized boolean begin(ClientFault fault, Duration duration) {
+        List<Timed> next = new ArrayList<>(faults);
+        next.removeIf(old ->
+                old.fault().kind() == fault.kind() && old.fault().prefix().equals(fault.prefix()));
+        if (next.size() == Faults.MAX_ACTIVE) {
+            return false;
+        }
+        Timed timed = new Timed(fault, System.nanoTime() + duration.toNanos());
+        next.add(timed);
+        faults = List.copyOf(next);
+        CompletableFuture.delayedExecutor(duration.toNanos(), TimeUnit.NANOSECONDS)
+                .execute(() -> clear(timed::equals));
+        return true;
+    }
+
+    public void heal() {
+        clear(_ -> true);
+    }
+
+    private void clear(Predicate<Timed> which) {
+        synchronized (this) {
+            faults = faults.stream().filter(which.negate()).toList();
+        }
+        releases.forEach(Runnable::run);
+    }
+
+    /** Returns the active faults, oldest first. */
+    public List<Active> active() {
+        long now = System.nanoTime();
+        return faults.stream()
+                .map(timed -> new Active(timed.fault(), Duration.ofNanos(Math.max(0, timed.endNanos() - now))))
+                .toList();
+    }
+
+    /** Whether no call is affected now; cheap enough for every request. */
+    public boolean isIdle() {
+        return faults.isEmpty() && pendingCuts.get() == 0;
+    }
+
+    /**
+     * Returns a hold if a fault of this kind affects a call. It lasts as long as the fault, or at most for the longest delay.
+     *
+     * @param touches whether the call concerns keys with a given prefix; called on any thread
+     */
+    public Optional<CompletableFuture<Void>> hold(Kind kind, Predicate<String> touches) {
+        if (!affects(kind, touches)) {
+            return Optional.empty();
+        }
+        CompletableFuture<Void> hold = holdWhile(() -> affects(kind, touches));
+        long millis = matching(kind, touches)
+                .mapToLong(fault -> fault.delay().toMillis())
+                .max()
+                .orElse(0);
+        return Optional.of(kind == Kind.DELAY ? hold.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS) : hold);
+    }
+
+    private boolean affects(Kind kind, Predicate<String> touches) {
+        return !isIdle()
+                && ((kind == Kind.STALL_WATCHES && pendingCuts.get() > 0)
+                        || matching(kind, touches).findAny().isPresent());
+    }
+
+    private Stream<ClientFault> matching(Kind kind, Predicate<String> touches) {
+        return faults.stream()
+                .map(Timed::fault)
+                .filter(fault -> fault.kind() == kind && (fault.prefix().isEmpty() || touches.test(fault.prefix())));
+    }
+
+    /** Returns a hold that lasts until watches are cut. */
+    public CompletableFuture<Void> nextCut() {
+        int before = cuts.get();
+        return holdWhile(() -> cuts.get() == before);
+    }
+
+    /** Stalls all watches while {@code work} runs, so that they miss its revisions, and cuts them if it succeeds. */
+    public <T> CompletableFuture<T> cutWatchesAfter(Supplier<CompletableFuture<T>> work) {
+        pendingCuts.incrementAndGet();
+        return work.get().whenComplete((_, failure) -> {
+            if (failure == null) {
+                cuts.incrementAndGet();
+                releases.forEach(Runnable::run);
+            }
+            pendingCuts.decrementAndGet();
+            releases.forEach(Runnable::run);
+        });
+    }
+
+    private CompletableFuture<Void> holdWhile(BooleanSupplier lasts) {
+        CompletableFuture<Void> hold = new CompletableFuture<>();
+        Runnable release = () -> releaseUnless(hold, lasts);
+        releases.add(release);
+        var _ = hold.whenComplete((_, _) -> releases.remove(release));
+        // The fault may have ended before the hold was registered.
+        release.run();
+        return hold;
+    }
+
+    private static void releaseUnless(CompletableFuture<Void> hold, BooleanSupplier lasts) {
+        if (!lasts.getAsBoolean()) {
+            hold.complete(null);
+        }
+    }
+}

@@ -18,12 +18,20 @@ public final class FxBatch<T> {
     /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
     private static final Duration THROTTLE_INTERVAL = Duration.ofMillis(100);
 
+    /** A backlog is spread over several pulses, in batches that take the reader about this long. */
+    private static final Duration BATCH_TIME = Duration.ofMillis(25);
+
+    private static final int MIN_BATCH_SIZE = 200;
+
     private final FxMailbox mailbox;
     private final Consumer<? super List<T>> reader;
     private final List<T> pending = new ArrayList<>();
     private boolean isScheduled;
     private final long intervalNanos;
     private long lastNanos;
+
+    /** Confined to the FX thread. */
+    private int batchSize = MIN_BATCH_SIZE;
 
     private FxBatch(FxMailbox mailbox, Duration shortestInterval, Consumer<? super List<T>> reader) {
         this.mailbox = mailbox;
@@ -69,14 +77,26 @@ public final class FxBatch<T> {
     }
 
     private void deliver() {
+        long startNanos = mailbox.scheduler().nanoTime();
         List<T> batch;
+        boolean hasMore;
         synchronized (this) {
-            batch = List.copyOf(pending);
-            pending.clear();
-            isScheduled = false;
-            lastNanos = mailbox.scheduler().nanoTime();
+            List<T> first = pending.subList(0, Math.min(batchSize, pending.size()));
+            batch = List.copyOf(first);
+            first.clear();
+            hasMore = !pending.isEmpty();
+            isScheduled = hasMore;
+            lastNanos = startNanos;
             notifyAll();
         }
+        if (hasMore) {
+            mailbox.post(this::deliver);
+        }
         reader.accept(batch);
+        if (mailbox.scheduler().nanoTime() - startNanos > BATCH_TIME.toNanos()) {
+            batchSize = Math.max(MIN_BATCH_SIZE, batch.size() / 2);
+        } else if (hasMore) {
+            batchSize *= 2;
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,10 +57,31 @@ class FxBatchTest {
             }
         });
         clock.settle();
+        assertThat(filler.isAlive()).isTrue();
         pulse();
         filler.join();
-        pulse();
-        assertThat(read).extracting(List::size).containsExactly(FxBatch.MAX_PENDING, 1);
+        drain();
+        assertThat(read.stream().flatMap(List::stream).toList())
+                .isEqualTo(IntStream.rangeClosed(0, FxBatch.MAX_PENDING).boxed().toList());
+    }
+
+    @Test
+    void spreadsBacklogOverPulsesAndShrinksBatchAfterSlowDelivery() throws InterruptedException {
+        FxBatch<Integer> batch = new FxBatch<>(mailbox, items -> {
+            read.add(items);
+            if (items.size() > 500) {
+                clock.advance(Duration.ofMillis(30));
+            }
+        });
+        IntStream.range(0, 1900).forEach(batch::add);
+        drain();
+        assertThat(read).extracting(List::size).containsExactly(200, 400, 800, 400, 100);
+    }
+
+    private void drain() throws InterruptedException {
+        while (!pulses.isEmpty()) {
+            pulse();
+        }
     }
 
     private void pulse() throws InterruptedException {

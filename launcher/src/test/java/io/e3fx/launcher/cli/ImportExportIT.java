@@ -37,6 +37,7 @@ class ImportExportIT {
             url = etcd.endpoints().getFirst().toString();
             confirmsReplacements();
             exportsAllOrNothing();
+            reportsChangedNames();
 
             String pod = file(
                     "pod.env", "/registry/p='{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"uid\":\"1\"}}'");
@@ -45,6 +46,12 @@ class ImportExportIT {
             expect(0, "Created 1 key", "import", file("x.env", "x=1"), "--allow-kubernetes");
             respectsPermissions();
         }
+    }
+
+    private void reportsChangedNames() throws IOException {
+        expect(0, "Created 2 keys", "import", file("n.env", "/n/a=1\n/n/a/b=2"));
+        expect(1, "renamed", "export", folder.resolve("n.yaml").toString(), "--prefix=/n");
+        expect(0, "whole keys", "export", folder.resolve("n.json").toString(), "--prefix=/n/a");
     }
 
     private void respectsPermissions() throws IOException {

@@ -167,6 +167,7 @@ class ClientFaultsIT {
             expire-leases, 1, pass --yes
             expire-leases -y --lease 7, 1, lease 7 not found
             expire-leases -y --lease=, 2, hexadecimal
+            expire-leases -y --prefix=, 2, must not be empty
             compact -y --prefix /a, 2, --prefix does not apply to compact
             disconnect --for 1s, 2, --for does not apply to disconnect
             explode, 2, lose-responses

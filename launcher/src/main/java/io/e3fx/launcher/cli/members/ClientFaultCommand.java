@@ -102,6 +102,10 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
         if (!lease.map(ClientFault::isLeaseId).orElse(true)) {
             throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal lease ID");
         }
+        // An unset shell variable would otherwise expire all leases.
+        if (prefix.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--prefix")) {
+            throw new ParameterException(spec.commandLine(), "--prefix must not be empty");
+        }
         if (prefix.getBytes(StandardCharsets.UTF_8).length > MAX_PREFIX_BYTES) {
             throw new ParameterException(
                     spec.commandLine(), "--prefix must have at most " + MAX_PREFIX_BYTES + " bytes");

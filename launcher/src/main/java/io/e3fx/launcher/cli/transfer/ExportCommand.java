@@ -85,9 +85,7 @@ public final class ExportCommand implements Callable<Integer> {
             })
     private Optional<String> format = Optional.empty();
 
-    @Option(
-            names = "--partial",
-            description = "Write the file even if it lacks keys that are unreadable or do not fit the format.")
+    @Option(names = "--partial", description = "Write the file even if keys are unreadable or do not fit the format.")
     private boolean mayOmit;
 
     public ExportCommand(CommandContext context) {
@@ -156,7 +154,13 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void write(Export export) throws CommandFailure, IOException {
         export.losses().describe(ENGLISH).forEach(context::warn);
-        if (!mayOmit && OMITTED_KEYS.stream().anyMatch(export.losses().counts()::containsKey)) {
+        if (format.isEmpty() && export.format() == FileFormat.ETCDCTL && !prefix.isEmpty()) {
+            context.warn("only etcdctl's JSON fits these keys, so the names are whole keys, not relative to --prefix");
+        }
+        // Users expect the names of variables to differ from the keys.
+        boolean renames = export.format() != FileFormat.ENV && export.losses().count(Loss.RENAMED) > 0;
+        if (!mayOmit
+                && (renames || OMITTED_KEYS.stream().anyMatch(export.losses().counts()::containsKey))) {
             throw failed("the file would be incomplete: change --prefix or --format, or accept this with --partial");
         }
         try (Interruption _ = new Interruption()) {

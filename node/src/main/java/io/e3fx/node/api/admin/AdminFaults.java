@@ -130,6 +130,9 @@ final class AdminFaults {
 
     private void injectForClients(ServerExchange exchange, RequestParameters form, FaultInjection faults)
             throws BadRequestException {
+        if (!exchange.header("Content-Length").orElse("0").equals("0") || exchange.hasHeader("Transfer-Encoding")) {
+            throw new BadRequestException("pass all parameters in the query string, not in the body");
+        }
         ClientFault fault = clientFault(form);
         Consumer<CompletableFuture<String>> once = work -> exchange.whenDone(
                 work,

@@ -41,6 +41,14 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @Test
+    void rejectsALimitInTheBodyInsteadOfExpiringAllLeases() throws IOException {
+        Response response = client.sendForm("POST", FAULTS + "?kind=expire-leases", "lease=7", TOKEN)
+                .response();
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).contains("query string");
+    }
+
+    @Test
     void v2ClientsFeelFaultsUntilHealed() throws IOException {
         request("POST", FAULTS + "?kind=lose-responses&prefix=/a/&lastingMillis=600000");
         request("POST", FAULTS + "?kind=stall-watches&prefix=/a/&lastingMillis=600000");

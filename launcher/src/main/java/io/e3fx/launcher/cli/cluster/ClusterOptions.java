@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Stack;
+import java.util.function.Consumer;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
@@ -52,6 +54,12 @@ final class ClusterOptions {
     private Optional<Path> seed = Optional.empty();
 
     @Option(
+            names = "--seed-prefix",
+            paramLabel = "PREFIX",
+            description = "Directory to import --seed into, such as / or /app.")
+    private String seedPrefix = "";
+
+    @Option(
             names = "--member-flag",
             paramLabel = "FLAG",
             parameterConsumer = AnyValue.class,
@@ -78,13 +86,16 @@ final class ClusterOptions {
     }
 
     /** Reads the seed file, if any. Call this before creating or deleting anything. */
-    Optional<SpooledFile> readSeed(CommandContext context) throws ClusterException {
+    Optional<SpooledFile> readSeed(Consumer<String> warn) throws ClusterException {
         if (seed.isEmpty()) {
+            if (!seedPrefix.isEmpty()) {
+                throw new ClusterException("--seed-prefix needs --seed");
+            }
             return Optional.empty();
         }
         try {
-            SpooledFile keys = new SpooledFile(seed.get());
-            keys.losses().describe(TransferTexts.ENGLISH).forEach(context::warn);
+            SpooledFile keys = new SpooledFile(seed.get(), seedPrefix, TreePath.SLASH);
+            keys.losses().describe(TransferTexts.ENGLISH).forEach(warn);
             return Optional.of(keys);
         } catch (InvalidFileException e) {
             throw new ClusterException("--seed: " + e.describe(TransferTexts.ENGLISH), e);

@@ -112,7 +112,7 @@ public final class RunCommand implements Callable<Integer> {
             if (from.isPresent()) {
                 context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
             }
-            ClusterLayout layout = cluster.start(wanted.withSeed(options.readSeed(context)), NodeRuntime.find());
+            ClusterLayout layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {

@@ -152,7 +152,7 @@ public final class UpCommand implements Callable<Integer> {
                 requireOutsideCluster(from.get(), known);
                 context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
             }
-            requestedSpec = requestedSpec.withSeed(options.readSeed(context));
+            requestedSpec = requestedSpec.withSeed(options.readSeed(context::warn));
             if (fresh && known.exists()) {
                 yes.confirmWipe(context, known);
                 known.wipe(KnownCluster.Extent.DATA);

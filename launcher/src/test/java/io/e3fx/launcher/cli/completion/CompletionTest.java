@@ -110,6 +110,7 @@ class CompletionTest {
                         "--member-flag",
                         "--members",
                         "--seed",
+                        "--seed-prefix",
                         "--memory",
                         "--unset-member-flag",
                         "--yes");

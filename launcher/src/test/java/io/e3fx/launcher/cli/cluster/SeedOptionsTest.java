@@ -1,0 +1,31 @@
+package io.e3fx.launcher.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.keyspace.formats.SpooledFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class SeedOptionsTest {
+    @Test
+    void restoresTheSlashThatAnExportOfTheRootLacks(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("root.yaml"), "app: {a: 1}");
+        try (SpooledFile keys = read("--seed=" + file, "--seed-prefix=/")) {
+            assertThat(keys.batches(Instant.EPOCH).iterator().next())
+                    .map(row -> row.path().bytes().text())
+                    .containsExactly("/app/a");
+        }
+        assertThatThrownBy(() -> read("--seed-prefix=/")).hasMessageContaining("needs --seed");
+    }
+
+    private static SpooledFile read(String... arguments) throws Exception {
+        return CommandLine.populateCommand(new ClusterOptions(), arguments)
+                .readSeed(_ -> {})
+                .orElseThrow();
+    }
+}

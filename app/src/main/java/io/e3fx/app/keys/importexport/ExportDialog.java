@@ -53,6 +53,7 @@ final class ExportDialog extends RequestDialog {
         format.valueProperty().bindBidirectional(model.formatProperty());
         place = new PathField("export-place", texts);
         place.addChooser("connect.choose", this::choose);
+        summary.setWrapText(true);
         losses = new LossesView(texts);
 
         beginning.setEditable(false);

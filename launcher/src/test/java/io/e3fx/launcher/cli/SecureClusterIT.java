@@ -56,6 +56,14 @@ class SecureClusterIT {
         try (LocalCluster cluster = open(folder, Security.NONE)) {
             start(cluster);
             assertThat(shell(ETCDCTL + "get a")).contains("kept");
+            assertThat(shell(run("env") + "ETCDCTL_API=3 " + ETCDCTL + "get a"))
+                    .contains("kept")
+                    .doesNotContain(cluster.layout()
+                            .access()
+                            .credentials()
+                            .orElseThrow()
+                            .password());
+            assertThat(run("env", "--api", "2")).contains("ETCDCTL_USERNAME", "ETCDCTL_CA_FILE");
             Map<String, String> exported =
                     Map.of("E3FX_EXPORTED", "ETCDCTL_USER", "ETCDCTL_USER", "root:x", "ETCDCTL_CERT", "own");
             assertThat(CommandRun.of(exported, "env", "--unset").out())

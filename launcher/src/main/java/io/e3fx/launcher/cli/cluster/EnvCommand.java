@@ -76,8 +76,11 @@ public final class EnvCommand implements Callable<Integer> {
             description = "Unset the variables instead.")
     private boolean unset;
 
-    @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 2).")
-    private int api = 2;
+    @Option(
+            names = "--api",
+            paramLabel = "VERSION",
+            description = "The value of ETCDCTL_API: 2 or 3 (default: 2, or 3 if the cluster has --tls or --auth).")
+    private Optional<Integer> api = Optional.empty();
 
     public EnvCommand(CommandContext context) {
         this.context = context;
@@ -85,8 +88,8 @@ public final class EnvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException {
-        if (api != 2 && api != 3) {
-            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
+        if (api.isPresent() && api.get() != 2 && api.get() != 3) {
+            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api.get());
         }
         Shell language = shell.orElseGet(this::detectShell);
         if (unset) {
@@ -103,9 +106,11 @@ public final class EnvCommand implements Callable<Integer> {
             // There is no owner to do it.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
-        stale(context.environment(), status.layout().settings().security())
+        Security security = status.layout().settings().security();
+        stale(context.environment(), security)
                 .forEach(name -> context.console().out().println(unset(language, name)));
-        variables(known.name(), api, status.layout())
+        // A v3 etcdctl prints v2's variables in warnings, including the password.
+        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
                 .forEach((name, value) -> context.console().out().println(set(language, name, value)));
         return ExitCode.OK;
     }

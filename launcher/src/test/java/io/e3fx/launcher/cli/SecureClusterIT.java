@@ -97,6 +97,15 @@ class SecureClusterIT {
         }
     }
 
+    @Test
+    void statusSaysWhetherMembersOutliveTheirOwner() throws Exception {
+        try (LocalCluster cluster = open(ClusterFixture.prepare(home.resolve("clusters/default"), 1), Security.NONE)) {
+            assertThat(CommandRun.of(home, "status").out()).contains("stops when it exits");
+            cluster.keepRunning();
+            assertThat(CommandRun.of(home, "status").out()).contains("keeps running when it exits");
+        }
+    }
+
     private static LocalCluster open(Path folder, Security security) throws Exception {
         return LocalCluster.open(folder, ClusterSpec.ANY.withSecurity(security), NodeRuntime.find(), _ -> {});
     }

@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Ownership;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.util.ArrayList;
@@ -189,8 +190,9 @@ public final class StatusCommand implements Callable<Integer> {
     private static String ownerText(ClusterStatus status) {
         return switch (status.ownership()) {
             case OWNED ->
-                "process " + (status.ownerPid().isPresent() ? status.ownerPid().getAsLong() : "?")
-                        + " (the cluster stops when it exits)";
+                "process " + (status.ownerPid().isPresent() ? status.ownerPid().getAsLong() : "?") + " (the cluster "
+                        + (new ClusterFiles(status.layout().folder()).isDetached() ? "keeps running" : "stops")
+                        + " when it exits)";
             case DETACHED -> "none (detached, runs until 'down')";
             case NONE -> "none";
         };

@@ -25,6 +25,8 @@ public class AuthorityHttpField extends HostPortHttpField {
     private static String host(String authority) {
         String first = authority.split(",", 2)[0];
         Matcher endpoint = ENDPOINT.matcher(first);
-        return endpoint.matches() ? endpoint.group(1) : first;
+        String address = endpoint.matches() ? endpoint.group(1) : first;
+        // In Go, an address without a host, such as ":2379", means the local system.
+        return address.startsWith(":") && address.lastIndexOf(':') == 0 ? "localhost" + address : address;
     }
 }

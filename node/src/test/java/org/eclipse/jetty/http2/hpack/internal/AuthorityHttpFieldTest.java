@@ -16,6 +16,7 @@ class AuthorityHttpFieldTest {
         "[::1]:2379, [::1], 2379",
         "http://127.0.0.1:2379, 127.0.0.1, 2379",
         "https://[::1]:2379, [::1], 2379",
+        ":2379, localhost, 2379",
         "#initially=[127.0.0.1:2379], 127.0.0.1, 2379",
         "#initially=[http://etcd1:2379;http://etcd2:2379], etcd1, 2379"
     })

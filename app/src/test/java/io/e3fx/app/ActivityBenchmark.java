@@ -75,6 +75,10 @@ class ActivityBenchmark {
             driver.requireLive(ApiVersion.V3);
             driver.click("#page-activity");
             driver.click("#activity-keys");
+            // A user starts Activity on a cluster that is already busy.
+            StallMeter beforeStart = StallMeter.start();
+            write(client, List.of(), 20);
+            System.out.println("before Start: " + beforeStart.stop().text());
             driver.click("#activity-start");
             TableView<TopWrites.Row> table = robot.lookup("#activity-table").query();
             List<Long> heaps = new ArrayList<>();
@@ -86,7 +90,7 @@ class ActivityBenchmark {
                         .mapToObj(ActivityBenchmark::key)
                         .toList();
                 StallMeter meter = StallMeter.start();
-                double perSecond = write(client, hot);
+                double perSecond = write(client, hot, STEP_SECONDS);
                 stalls.add(meter.stop());
                 List<TopWrites.Row> rows = FxExtension.onFx(() -> List.copyOf(table.getItems()));
                 heaps.add(StallMeter.usedBytes() >> 20);
@@ -106,9 +110,9 @@ class ActivityBenchmark {
     }
 
     /** Writes the hot keys 40, 38, 36 … times a second and all keys in turn. Returns the puts per second. */
-    private double write(V3Client client, List<String> hot) throws Exception {
+    private double write(V3Client client, List<String> hot, int seconds) throws Exception {
         long startNanos = System.nanoTime();
-        int batches = STEP_SECONDS * BATCHES_PER_SECOND;
+        int batches = seconds * BATCHES_PER_SECOND;
         for (int batch = 0; batch < batches; batch++) {
             Set<String> keys =
                     new HashSet<>(hot.subList(0, Math.max(0, hot.size() - batch % (BATCHES_PER_SECOND / 2))));

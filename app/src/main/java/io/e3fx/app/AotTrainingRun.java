@@ -47,7 +47,10 @@ public final class AotTrainingRun extends Application {
     /** Called by JavaFX. */
     public AotTrainingRun() {}
 
-    /** Takes an empty folder as its argument. Exits with status 1 if the steps do not finish in time. */
+    /**
+     * Runs the training in the empty folder that the first argument names. Exits with status 1 if the steps do not
+     * finish in time.
+     */
     public static void main(String[] arguments) {
         Application.launch(AotTrainingRun.class, arguments);
     }

@@ -12,8 +12,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /**
- * The desktop application. Each argument is a snapshot file to open. The system property {@code e3fx.home} overrides
- * the platform's default folders for settings and clusters.
+ * The desktop application. Each command-line argument is a snapshot file to open. The system property {@code e3fx.home}
+ * overrides the platform's default folders for settings and clusters.
  */
 public final class Browser extends Application {
 

@@ -66,7 +66,7 @@ class ActivityBenchmark {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void findsTheTopTenWithAFlatHeap(FxRobot robot) throws Exception {
+    void findsTheTenBusiestKeysWithoutHeapGrowth(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
         try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(etcd.url()), ClientOptions.defaults())) {
@@ -84,7 +84,7 @@ class ActivityBenchmark {
             List<Long> heaps = new ArrayList<>();
             List<Stalls> stalls = new ArrayList<>();
             for (int step = 0; step * STEP_SECONDS < SECONDS; step++) {
-                // Each step has other hot keys, which must displace the previous ones.
+                // Each step uses different hot keys, which must displace the previous ones.
                 List<String> hot = IntStream.iterate(step, i -> i + 4999)
                         .limit(20)
                         .mapToObj(ActivityBenchmark::key)
@@ -109,7 +109,10 @@ class ActivityBenchmark {
         }
     }
 
-    /** Writes the hot keys 40, 38, 36 … times a second and all keys in turn. Returns the puts per second. */
+    /**
+     * Writes the first hot key 40 times a second, the second 38 times, and so on. The remaining puts cycle through all
+     * keys. Returns the puts per second.
+     */
     private double write(V3Client client, List<String> hot, int seconds) throws Exception {
         long startNanos = System.nanoTime();
         int batches = seconds * BATCHES_PER_SECOND;

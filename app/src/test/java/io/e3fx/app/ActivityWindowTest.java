@@ -83,7 +83,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void stopsOnAStaleMemberAndStartsAgainOnAnother() {
+    void stopsWhenWatchedMemberIsIsolatedAndCanRestartOnAnother() {
         cluster = kit.cluster(3);
         connect();
         driver.click("#page-activity");
@@ -117,7 +117,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void warnsOfAStopWhileHidden() {
+    void warnsIfRecordingStopsWhileThePageIsHidden() {
         connect();
         driver.click("#page-activity");
         driver.click("#activity-start");
@@ -130,7 +130,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void v2OffersTheOtherApi() {
+    void v2PageOffersToShowV3Activity() {
         openPage(ApiVersion.V2);
         driver.click("#page-activity");
         driver.expect("the offer", () -> driver.shows("Show v3 activity"));

@@ -122,8 +122,8 @@ class AuthWindowTest extends KitWindow {
     }
 
     /**
-     * Requires two existing keys: {@code /team/greeting}, which the new user may read, and {@code /other}, which the
-     * user must not see.
+     * Creates a user in the app. Requires two existing keys: {@code /team/greeting}, which the user may read, and
+     * {@code /other/secret}, which the user must not see.
      */
     private void createRestrictedUser(ApiVersion api) {
         openPage(api);

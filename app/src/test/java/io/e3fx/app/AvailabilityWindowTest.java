@@ -85,7 +85,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void protectKeysDisablesWritesAgain() {
+    void protectKeysCommandDisablesWritesToKubernetesClusterAgain() {
         put("/registry/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
         connect();
         driver.reveal("/app/a");
@@ -99,7 +99,7 @@ class AvailabilityWindowTest extends KitWindow {
 
     @ParameterizedTest
     @ValueSource(strings = {"/app", "/app/a"})
-    void deleteDuringNospacePromisesNoImmediateUndo(String path) {
+    void deleteDialogSaysThatUndoMustWaitUntilNospaceIsDisarmed(String path) {
         connect();
         driver.reveal(path);
         driver.choose(AppCommand.DELETE);
@@ -133,7 +133,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void proxyThatForwardsNeitherWatchNorMemberListIsNoOutage() {
+    void writesStayEnabledBehindProxyThatRejectsWatchesAndMemberLists() {
         cluster.putV2("/a", "1");
         Environment proxy = new Environment(
                 kit.clock(),
@@ -206,7 +206,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void comparingMembersNeedsOneThatResponds() {
+    void disablesMemberComparisonOnlyWhenNoMemberResponds() {
         cluster = kit.cluster(3);
         connect();
         cluster.member("m2").kill();
@@ -229,7 +229,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void detailsFollowTheServerDuringAConflict() {
+    void detailsPaneShowsCurrentTtlDuringAConflict() {
         cluster.put("/app/a", "leased", cluster.grantLease(Duration.ofMinutes(10)));
         startDraft();
         driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
@@ -242,7 +242,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void deleteButtonAndMenuAgreeDuringADraft() {
+    void draftDisablesDeleteButtonAndMenuItemUntilSaved() {
         startDraft();
         assertThat(enabledWrites()).doesNotContain(AppCommand.DELETE);
         assertThat(driver.isUsable("#delete")).isFalse();

@@ -24,7 +24,7 @@ class ClientsWindowTest extends KitWindow {
     private static final Duration POLL = Duration.ofSeconds(3);
 
     @Test
-    void addsUpAClientOfSeveralMembersAndNamesAMissingMember() throws Exception {
+    void sumsClientRequestsAcrossMembersAndNamesMissingMember() throws Exception {
         cluster = kit.cluster(3);
         put("/app/a", "secret");
         cluster.enableAuth();

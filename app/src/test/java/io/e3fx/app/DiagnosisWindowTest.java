@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosisWindowTest extends KitWindow {
 
     @Test
-    void slowDiskIsReportedAndChartedUntilItLeavesTheWindow() {
+    void reportsAndChartsSlowDiskUntilItsSamplesAgeOut() {
         connect();
         driver.open("overview");
         cluster.member("m1").reportFsyncs(10, Duration.ofMillis(100));

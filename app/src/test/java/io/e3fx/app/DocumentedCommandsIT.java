@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the {@code sh} blocks of README.md and docs/guide.md in bash, verbatim and in order. An untagged block directly
- * after one is its expected output, in which {@code …} matches text that varies between runs.
+ * after an {@code sh} block is its expected output, in which {@code …} matches text that varies between runs.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 class DocumentedCommandsIT {

@@ -227,7 +227,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void offersValuesWhileNamesAreSearched() {
+    void canSwitchToValueSearchWhileNameSearchIsRunning() {
         driver.advance(Duration.ofSeconds(5));
         driver.choose(SearchTool.OPEN);
         Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
@@ -273,7 +273,7 @@ class FindWindowTest extends KitWindow {
         selectResults("/p/", count);
     }
 
-    /** Selects results of a search whose first page includes {@code /p/b} but not {@code /p/b/below}. */
+    /** Writes so many keys that the first page of a search has {@code /p/b} but not {@code /p/b/below}. */
     private void putBeyondFirstPage() {
         put("/p/a", "");
         put("/p/b", "own");

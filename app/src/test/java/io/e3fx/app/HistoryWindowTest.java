@@ -210,7 +210,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void oneRequestMarksChangesBehindLargeValues() {
+    void searchingFurtherBackOnceMarksChangesThatPrecedeLargeValues() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         IntStream.range(0, 1000).forEach(i -> put("/busy", i < 990 ? "" : "x".repeat(900_000)));
@@ -229,7 +229,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void anotherClusterReceivesOnlyCurrentKeysWithTheirTtls() {
+    void copiesToAnotherClusterOnlyFromCurrentRevisionAndKeepsTtls() {
         long lease = cluster.grantLease(Duration.ofMinutes(10));
         cluster.put("/a", "old", lease);
         cluster.put("/a", "current", lease);

@@ -72,7 +72,10 @@ final class KitClusterControl implements ClusterControl {
         return new Outcome.Ready(cluster.endpoints(), Origin.STARTED);
     }
 
-    /** Holds up the next start until the result is completed: with a failure, or empty to start the members. */
+    /**
+     * Blocks the next start until the test completes the returned future, either with a failure or with an empty value
+     * that lets the members start.
+     */
     CompletableFuture<Optional<Outcome>> holdStart() {
         startup = new CompletableFuture<>();
         return startup;

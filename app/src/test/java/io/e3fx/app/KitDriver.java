@@ -10,7 +10,7 @@ import org.testfx.api.FxRobot;
 
 /**
  * Drives a window that runs on the test kit. After each input, the app runs until it is idle. Only {@link #advance} and
- * the checks advance the clock.
+ * the checks, such as {@link #expect}, advance the clock.
  */
 final class KitDriver extends Driver {
 

@@ -57,7 +57,10 @@ abstract class KitWindow {
         driver.settle();
     }
 
-    /** Tests must not start a real local cluster, because the test kit cannot reach its processes. */
+    /**
+     * Creates the control of a local cluster. A test that starts the cluster must override this method, because the
+     * test kit cannot reach real processes.
+     */
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
         return new LocalClusterControl(folder, texts);
     }
@@ -67,10 +70,10 @@ abstract class KitWindow {
         driver.close();
     }
 
-    /** Quits the app, and starts it again with the stored settings. */
-    final void restart(Executable concurrently) throws Throwable {
+    /** Quits the app, runs the action, and starts the app again with the stored settings. */
+    final void restart(Executable whileClosed) throws Throwable {
         quitApp();
-        concurrently.execute();
+        whileClosed.execute();
         startApp(driver.robot());
     }
 

@@ -15,7 +15,7 @@ import javafx.scene.control.Label;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A directory of 12,000 keys. */
+/** Tests the window on a directory of 12,000 keys. */
 @Tag("long")
 class LargeDirectoryTest extends KitWindow {
 

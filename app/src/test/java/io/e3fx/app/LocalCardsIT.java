@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The command line's operations on local clusters, performed in the app with real members. */
+/** Manages local clusters in the app, with real members, through the operations that the command line also offers. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @ExtendWith(DefaultPorts.class)

@@ -80,7 +80,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void closedTabStaysClosed() {
+    void tabClosedDuringStartupStaysClosed() {
         driver.press(KeyCode.SHORTCUT, KeyCode.W);
         finish(Optional.empty());
 
@@ -112,7 +112,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void showsV2IfOnlyItHasKeys() throws Throwable {
+    void opensOnV2IfOnlyV2HasKeys() throws Throwable {
         finish(Optional.empty());
         cluster.putV2("/k", "v");
         restart(() -> {});

@@ -59,7 +59,10 @@ class ModelArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..client.v2..");
 
-    /** The compiler inlines the constants, but only these classes give access to the code of an error. */
+    /**
+     * ArchUnit cannot see uses of the error code constants, which the compiler inlines. The rule therefore restricts
+     * the two classes that return the code of an error.
+     */
     @ArchTest
     static final ArchRule v2ErrorCodesStayInV2Packages = noClasses()
             .that()
@@ -98,7 +101,7 @@ class ModelArchitectureTest {
             .resideInAPackage("io.e3fx.app..")
             .and()
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
-            // A dragged directory becomes a folder.
+            // This class writes a folder for a directory that is dragged out of the app.
             .and(not(named("OutgoingFiles")))
             // These classes display a node of the key tree.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
@@ -116,7 +119,10 @@ class ModelArchitectureTest {
             .orShould()
             .callMethod(DirectoryTree.class, "listing");
 
-    /** An own key is a place in a tree, and files are laid out as trees. */
+    /**
+     * An own key (a key with the name of a directory) exists only in a tree. The formats package is exempt, because it
+     * writes keys as trees.
+     */
     @ArchTest
     static final ArchRule flatCodeIgnoresOwnKeys = noClasses()
             .that()

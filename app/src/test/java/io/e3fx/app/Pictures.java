@@ -120,7 +120,7 @@ class Pictures {
         assertThat(screenshots.problems()).isEmpty();
     }
 
-    /** The README's picture of a failover. */
+    /** Takes the README's picture of a failover. */
     @Test
     void capturesFailover() throws Exception {
         fire("#start-local");
@@ -395,7 +395,7 @@ class Pictures {
         hideDialog();
     }
 
-    /** The tools for searching and transferring keys, and for notifications. */
+    /** Captures the tools for searching and transferring keys, and for notifications. */
     private void tools() throws Exception {
         run(SearchTool.OPEN);
         driver.robot().interact(() -> ((TextInputControl) node("#search-words")).setText("internal"));
@@ -459,7 +459,7 @@ class Pictures {
         }
     }
 
-    /** The welcome page of a returning user, with a second cluster and a saved connection. */
+    /** Captures the welcome page of a returning user, with a second cluster and a saved connection. */
     private void home() throws Exception {
         choose(AppCommand.CONNECT);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);

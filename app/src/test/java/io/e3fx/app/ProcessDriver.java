@@ -65,7 +65,7 @@ final class ProcessDriver extends Driver {
         FxExtension.flush();
     }
 
-    /** Waits for a condition that blocks, such as a request to the cluster, on the test's thread. */
+    /** Polls a condition on the test's thread. Use it for conditions that block, such as requests to the cluster. */
     void awaitCluster(String what, Callable<Boolean> condition) {
         try {
             WaitForAsyncUtils.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS, condition);

@@ -67,7 +67,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void protectsSingleVoterButChangesItsUrl() {
+    void singleVoterClusterBlocksRemovalAndNewVoterButAllowsUrlChange() {
         show(1);
         begin("REMOVE", 0);
         expectBlocked("The last voter");
@@ -128,7 +128,7 @@ class RemoteMembershipTest extends KitWindow {
 
     @ParameterizedTest
     @CsvSource({"3, killed, could lose", "3, stalled, could lose", "3, hidden, could lose", "5, killed, has changed"})
-    void decidesOnStateAtConfirmation(int size, String fault, String message) {
+    void rechecksMemberHealthWhenChangeIsConfirmed(int size, String fault, String message) {
         cluster = kit.cluster(size);
         if (fault.equals("hidden")) {
             cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
@@ -208,7 +208,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void asksForWordInProduction() {
+    void requiresTypedConfirmationInProduction() {
         open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
         driver.open("overview");
         add("new", URL);

@@ -69,7 +69,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void curlFollowsTheRulesOfEtcdctlCommands() {
+    void curlCommandsHaveTheSameSafeguardsAsEtcdctlCommands() {
         put("/a", "1");
         put("/b", "2");
         openDialog(access(ApiVersion.V3));
@@ -87,7 +87,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void doesNotDropAMalformedComparison() {
+    void rejectsTransactionWithMalformedCompareInsteadOfRunningItUnguarded() {
         put("/a", "1");
         openDialog(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
 

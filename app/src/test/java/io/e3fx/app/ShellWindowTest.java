@@ -118,7 +118,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void historyRestoresOnlyAfterThePaletteAllowsChanges() {
+    void historyDialogRestoresOnlyAfterReadOnlyModeIsDisabled() {
         put("/app/a", "first");
         put("/app/a", "second");
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));

@@ -20,7 +20,10 @@ final class Sshd implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Process process;
 
-    /** Starts the server in an empty folder. Without sessions, it only forwards connections. */
+    /**
+     * Starts the server in an empty folder. If {@code maxSessions} is 0, it runs no commands and only forwards
+     * connections.
+     */
     Sshd(Path folder, int maxSessions) throws IOException, InterruptedException {
         this.folder = folder;
         Path sudo = Files.writeString(

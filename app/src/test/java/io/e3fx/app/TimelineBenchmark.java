@@ -94,7 +94,7 @@ class TimelineBenchmark {
         }
     }
 
-    /** Returns the check box of the write probe. */
+    /** Opens the timeline and returns the check box of the write probe. */
     private CheckBox openTimeline() {
         driver.requireLive(ApiVersion.V3);
         driver.open("timeline");
@@ -152,7 +152,7 @@ class TimelineBenchmark {
         }
     }
 
-    /** Returns the rate that was reached. */
+    /** Writes keys for the given duration, and returns the writes per second that were reached. */
     private static double write(V3Client client, Duration duration) throws Exception {
         long startNanos = System.nanoTime();
         long endNanos = startNanos + duration.toNanos();

@@ -88,7 +88,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void massDeleteRemovesItsDirectoryFirstAndIsNotLiveUntilDelivered() throws Exception {
+    void watchReportsDirectoryOfMassDeleteFirstAndIsLiveOnlyAfterAllEvents() throws Exception {
         for (int i = 0; i < 6_000; i++) {
             cluster.put("/a/big/" + i, "");
         }

@@ -68,7 +68,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void changesRevealsOwnKeyOfUnlistedDirectory() {
+    void changesPaneOpensKeyThatSharesItsNameWithAnUnloadedDirectory() {
         put("/a/b/c/d", "below");
         connect();
         driver.workspace().cluster().access().create(Key.of("/a/b/c"), Bytes.of("own"), Ttl.NONE);

@@ -66,7 +66,7 @@ class WindowBenchmark {
     private static final Duration STORM = Duration.ofSeconds(20);
     private static final Duration LONG = Duration.ofMinutes(3);
 
-    /** Enough to keep a member busy with its group commits. */
+    /** The number of concurrent writers, which is enough to saturate a member that commits writes in batches. */
     private static final int WRITERS = 32;
 
     @TempDir
@@ -100,7 +100,7 @@ class WindowBenchmark {
     /** The app should take at most twice as long as etcdctl's first page, plus 200 ms (medians of five runs). */
     @Test
     @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
-    void millionKeysOnRealEtcd() throws Exception {
+    void measuresListingOfAMillionKeysOnRealEtcd() throws Exception {
         member.close();
         member = OneMember.ofEtcdWithoutV2(Files.createTempDirectory(home, "etcd"), "--max-txn-ops=1000")
                 .awaitServing();

@@ -48,7 +48,7 @@ class ClientOptionsTest {
     }
 
     @Test
-    void rejectsUserNameWithColon() {
+    void rejectsUserNameThatIsEmptyOrHasAColon() {
         assertThatThrownBy(() -> new Credentials("", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Credentials("a:b", "x")).isInstanceOf(IllegalArgumentException.class);
     }

@@ -86,7 +86,7 @@ class AwkwardClustersTest {
         }
     }
 
-    /** This check finds only jobs that are classes, not lambdas. */
+    /** Finds only the {@link Job} implementations that are classes, not lambdas. */
     @Test
     void featureTableCoversEveryJob() throws Exception {
         List<String> jobs = new ArrayList<>();

@@ -22,12 +22,12 @@ public final class Bytes implements Comparable<Bytes> {
         this.bytes = bytes;
     }
 
-    /** A copy of the array. */
+    /** Creates an instance from a copy of the array. */
     public static Bytes of(byte[] bytes) {
         return new Bytes(bytes.clone());
     }
 
-    /** The text in UTF-8. An unpaired surrogate becomes U+FFFD. */
+    /** Encodes the text as UTF-8. An unpaired surrogate becomes U+FFFD. */
     public static Bytes of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
@@ -81,7 +81,7 @@ public final class Bytes implements Comparable<Bytes> {
         }
     }
 
-    /** The bytes decoded as UTF-8, with U+FFFD for invalid ones. */
+    /** The bytes decoded as UTF-8, with U+FFFD for invalid sequences. */
     public String text() {
         return new String(bytes, UTF_8);
     }

@@ -27,7 +27,7 @@ public record ClientLimits(
             throw new IllegalArgumentException("connectTimeout must be positive");
         }
         if (responseTimeout.isNegative() || responseTimeout.isZero()) {
-            throw new IllegalArgumentException("answerTimeout must be positive");
+            throw new IllegalArgumentException("responseTimeout must be positive");
         }
         if (idleTimeout.isNegative() || idleTimeout.isZero()) {
             throw new IllegalArgumentException("idleTimeout must be positive");

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
  * @param writing decides whether writes are allowed
  * @param separator the path separator for v3 keys
  * @param tunnel carries all connections; absent for direct connections
- * @param userAgent members exempt the default from injected client faults
+ * @param userAgent the User-Agent header; e3fx members inject no client faults into requests with the default value
  */
 public record ClientOptions(
         ClientLimits limits,
@@ -199,7 +199,10 @@ public record ClientOptions(
                 userAgent);
     }
 
-    /** Identifies the client as etcdctl, which feels injected faults like any other program. */
+    /**
+     * Returns options with the user agent of our etcdctl. Unlike the default user agent, it is subject to injected
+     * client faults.
+     */
     public ClientOptions asEtcdctl() {
         return new ClientOptions(
                 limits,

@@ -82,7 +82,7 @@ public final class ClusterIdentity {
         return rollbacks.values().stream().findFirst();
     }
 
-    /** Whether a write may be sent to this member. */
+    /** Whether this member was verified recently enough to receive a write without another quorum check. */
     public boolean isVerified(Endpoint member) {
         Long since = verifiedNanos.get(member);
         return since != null && isRecent(since);

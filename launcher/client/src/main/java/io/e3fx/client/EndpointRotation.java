@@ -32,7 +32,7 @@ public final class EndpointRotation {
     private volatile Endpoint preferred;
 
     /**
-     * Starts with the first endpoint.
+     * Creates a rotation that initially prefers the first endpoint.
      *
      * @param writing checked before each write
      */

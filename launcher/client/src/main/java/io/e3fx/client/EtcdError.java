@@ -19,16 +19,16 @@ public interface EtcdError {
 
     Reason reason();
 
-    /** For gRPC, the status that the JSON gateway would return. */
+    /** The HTTP status of the response. For gRPC, this is the status that the JSON gateway would return. */
     int httpStatus();
 
     /** The fixed text, such as {@code Key not found}. */
     String message();
 
-    /** The subject, such as the key or {@code [given != actual]}. */
+    /** What the error refers to, such as the key or {@code [given != actual]}. */
     Optional<String> cause();
 
-    /** The member's revision at the time; 0 for a malformed request. */
+    /** The member's revision when the error occurred, if it is known. v2 reports 0 for a malformed request. */
     OptionalLong etcdIndex();
 
     default boolean is(Reason expected) {
@@ -45,7 +45,7 @@ public interface EtcdError {
         return needsLogin();
     }
 
-    /** An error that is identified by its message. */
+    /** An error without a v2 error code. */
     record Plain(Reason reason, int httpStatus, String message, Optional<String> cause, OptionalLong etcdIndex)
             implements EtcdError {
         @Override

@@ -28,7 +28,10 @@ public record Key(Bytes bytes) implements Comparable<Key> {
         return text.equals("/") || bytes.has(bytes.size() - 1, separator) ? bytes.quoted() : text;
     }
 
-    /** Assumes the default separator. Text for a user needs {@link #toString(char)} with that of the connection. */
+    /**
+     * Formats the key for a slash as separator. For text that a user sees, pass the connection's separator to
+     * {@link #toString(char)}.
+     */
     @Override
     public String toString() {
         return toString('/');

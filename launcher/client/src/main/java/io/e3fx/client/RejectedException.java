@@ -4,7 +4,10 @@ import io.e3fx.client.transport.Endpoint;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The request was rejected by the rules of the API. Nothing was changed, and a retry would be rejected too. */
+/**
+ * The request was rejected by the rules of the API. A retry would be rejected too. Nothing was changed, except possibly
+ * with {@link Reason#NO_SPACE}.
+ */
 public final class RejectedException extends EtcdException {
     private static final long serialVersionUID = 1L;
 

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Retries requests while the cluster is unavailable. Immutable.
  *
- * <p>If the outcome of a write is unknown, a read checks whether the write was applied; if not, the write is resent.
- * The first attempt may merely be delayed, so "not applied yet" is never reported as a failure. The write's guards
- * ensure that at most one attempt succeeds. If the retry is rejected, another read checks whether the first attempt was
- * applied in the meantime.
+ * <p>If the outcome of a write is unknown, a read checks whether the write was applied; if not, a guarded write is
+ * resent. The first attempt may merely be delayed, so "not applied yet" is never reported as a failure. The write's
+ * guards ensure that at most one attempt succeeds. If the retry is rejected, another read checks whether the first
+ * attempt was applied in the meantime.
  */
 public final class Retries {
 
@@ -66,7 +66,7 @@ public final class Retries {
         return new Retries(scheduler, timeout, true, isCancelled);
     }
 
-    /** Sends a read. */
+    /** Sends a read. It is retried only if this policy waits for an unavailable cluster. */
     public <T> T read(Call<T> read) throws EtcdException, InterruptedException {
         return awaitsCluster ? repeat(read, new Backoff()) : read.call();
     }
@@ -80,7 +80,7 @@ public final class Retries {
     }
 
     /**
-     * Sends a write.
+     * Sends a write, and resolves an unknown outcome as the class comment describes.
      *
      * @param isApplied distinguishes a successful response from a conflict
      * @param lookup reads the result of an earlier attempt; absent if none has been applied so far

@@ -71,7 +71,7 @@ class AdminClientTest {
     }
 
     @Test
-    void reportsServerErrorIfFaultInjectionIsDisabled() throws Exception {
+    void reportsRejectionIfFaultInjectionIsDisabled() throws Exception {
         String message = "this member was started without --fault-injection";
         try (FakeMember member = FakeMember.json(409, "{\"message\":\"" + message + "\"}");
                 AdminClient admin = admin(member)) {

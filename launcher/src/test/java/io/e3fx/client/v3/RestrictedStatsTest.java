@@ -75,7 +75,10 @@ class RestrictedStatsTest {
     /** Without a quorum, serves only serializable requests. */
     private static final class Members extends ClusterGrpc.ClusterImplBase {
 
-        /** The protobuf number of a field that etcd 3.5 added. Our generated messages lack that field. */
+        /**
+         * The field number of {@code linearizable}, which etcd 3.5 added. The message classes of this fake server lack
+         * that field.
+         */
         private static final int LINEARIZABLE = 1;
 
         private final boolean hasQuorum;

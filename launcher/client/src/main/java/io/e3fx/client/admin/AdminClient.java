@@ -115,7 +115,10 @@ public final class AdminClient implements AutoCloseable {
                         json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
     }
 
-    /** Returns what this member has recorded about its clients, labelled with its name. Needs no quorum. */
+    /**
+     * Returns what this member has recorded about its clients. {@code name} is the member name to put in the reports.
+     * Needs no quorum.
+     */
     public List<ClientReport> clients(String name) throws EtcdException, InterruptedException {
         return execute(
                 Request.get(PATH + "clients"),
@@ -152,7 +155,10 @@ public final class AdminClient implements AutoCloseable {
         return execute(complete.query("lastingMillis", Long.toString(duration.toMillis())));
     }
 
-    /** Injects a fault that clients feel. If its kind does not last, ignores the duration and returns what happened. */
+    /**
+     * Injects a fault that affects clients. For a one-time fault, ignores the duration and returns the member's
+     * description of the effect.
+     */
     public Optional<String> inject(ClientFault fault, Duration duration) throws EtcdException, InterruptedException {
         SortedMap<String, String> query = new TreeMap<>(Map.of(
                 "kind",

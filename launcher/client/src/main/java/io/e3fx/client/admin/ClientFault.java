@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A fault that a member's clients feel.
+ * An injected fault that affects a member's clients.
  *
- * @param prefix empty for all keys
+ * @param prefix the prefix of the affected keys; empty for all keys
  * @param delay zero unless the kind is {@link Kind#DELAY}
  * @param lease the hexadecimal ID of the lease to expire; empty for all leases
  */
@@ -16,7 +16,7 @@ public record ClientFault(Kind kind, String prefix, Duration delay, String lease
     public static final Duration MAX_DURATION = Duration.ofHours(1);
     public static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-    /** See docs/test-your-program.md. */
+    /** The kinds of fault, which docs/test-your-program.md describes. */
     public enum Kind {
         LOSE_RESPONSES,
         DELAY,

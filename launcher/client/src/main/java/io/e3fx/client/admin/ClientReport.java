@@ -28,7 +28,7 @@ public record ClientReport(
         List<String> watches,
         List<Long> leases) {
 
-    /** Each part is empty if it is unknown. */
+    /** Identifies a client. A component is empty if it is unknown. */
     public record Id(String address, String user, String userAgent) {}
 
     /** The totals of a method, its rates over ten seconds, and the keys of one recent request. */
@@ -141,7 +141,7 @@ public record ClientReport(
                 json.text("error"));
     }
 
-    /** Formats a key, {@code PREFIX*} or {@code [FROM, END)}. */
+    /** Formats the keys of a request or watch as {@code KEY}, {@code PREFIX*} or {@code [FROM, END)}. */
     private static String keys(JsonObject json) {
         Bytes zero = Bytes.of("\0");
         Bytes key = Bytes.of(json.bytes("key"));

@@ -7,14 +7,14 @@ import java.util.List;
 /**
  * The faults injected into a member. Immutable.
  *
- * @param faults in the order of injection
+ * @param faults the faults in peer traffic, in the order of injection
  * @param clockShift the positive or negative clock offset; zero if none
  */
 public record MemberFaults(
         List<MemberFault> faults, Duration clockShift, List<Active> clientFaults, List<Past> pastFaults) {
     public record Active(ClientFault fault, Duration remaining) {}
 
-    /** A recent fault that has no duration. */
+    /** A one-time fault, such as a compaction, that was injected recently. */
     public record Past(ClientFault fault, Instant at) {}
 
     public MemberFaults {

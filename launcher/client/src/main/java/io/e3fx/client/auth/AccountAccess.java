@@ -8,8 +8,8 @@ public interface AccountAccess {
     Accounts read() throws EtcdException, InterruptedException;
 
     /**
-     * Reads which keys the user may write. Do not poll it: etcd writes each read of a user or a role to the Raft log. The v2
-     * API does not show users their own roles.
+     * Reads which keys the user may write. Do not poll it: etcd writes each read of a user or a role to the Raft log.
+     * Returns {@link WritableKeys#ALL} for the v2 API, which does not show users their own roles.
      */
     default WritableKeys writableKeys() throws EtcdException, InterruptedException {
         return WritableKeys.ALL;

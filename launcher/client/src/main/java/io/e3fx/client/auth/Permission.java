@@ -13,7 +13,6 @@ public record Permission(Keys keys, Access access) {
 
     public sealed interface Keys {
 
-        /** One key. */
         record Key(Bytes name) implements Keys {}
 
         /** All keys with a prefix. An empty prefix matches every key. */

@@ -56,8 +56,9 @@ public interface ClusterClient extends AutoCloseable {
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Tests whether a key or directory exists. For the connection's start directory, this is the cheapest way to get a
-     * member's indexes. The reply for a missing key may lack the Raft index and term.
+     * Tests whether a directory exists, without a quorum. The v2 API also reports true for a key. For the connection's
+     * start directory, this is the cheapest way to get a member's indexes. The reply for a missing key may lack the
+     * Raft index and term.
      */
     Reply<Boolean> exists(TreePath key) throws EtcdException, InterruptedException;
 

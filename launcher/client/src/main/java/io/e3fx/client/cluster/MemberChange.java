@@ -15,12 +15,12 @@ public sealed interface MemberChange {
 
     record Remove(String id) implements MemberChange {}
 
-    /** Empty for a new member. */
+    /** The ID of the changed member; empty for {@link Add}. */
     default String id() {
         return "";
     }
 
-    /** Empty if the change sets none. */
+    /** The new peer URLs; empty for {@link Promote} and {@link Remove}. */
     default List<URI> peerUrls() {
         return List.of();
     }

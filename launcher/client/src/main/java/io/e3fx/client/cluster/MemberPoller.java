@@ -20,7 +20,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
 
     private static final Duration INTERVAL_WITHOUT_LEADER = Duration.ofMillis(100);
 
-    /** About the duration of an election in a local cluster. */
+    /** The pause between polls while there is a leader. An election in a local cluster takes about as long. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** A member's own view of its role. A deposed leader may still claim to be the leader. */

@@ -5,12 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A member's own statistics ({@code /v2/stats/self}), which may be stale without a quorum. Immutable.
+ * A member's own statistics ({@code /v2/stats/self} or the v3 Status call), which may be stale without a quorum.
+ * Immutable.
  *
  * @param id hexadecimal, without leading zeros
- * @param startTime when the member's process started
+ * @param startTime when the member's process started; absent in the v3 API
  * @param leaderId absent if the member knows no leader
- * @param leaderSince when the member learned of that leader
+ * @param leaderSince when the member learned of that leader; absent in the v3 API
  * @param status the database status and alarms; absent in the v2 API, and for users who may not call Status
  */
 public record MemberStats(
@@ -36,7 +37,7 @@ public record MemberStats(
     public enum Role {
         LEADER,
         FOLLOWER,
-        /** A candidate or pre-candidate. */
+        /** A candidate or pre-candidate. In the v3 API, any member that knows no leader. */
         CANDIDATE,
         /** The role is unknown, because etcd 3.5.28 to 3.5.30 and some 3.6 releases reveal it only to root. */
         UNTOLD

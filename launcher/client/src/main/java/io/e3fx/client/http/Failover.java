@@ -27,7 +27,7 @@ import java.util.function.IntPredicate;
  * Thread-safe.
  */
 public final class Failover {
-    /** The error format of one API. */
+    /** Decodes the error responses of one API. */
     @FunctionalInterface
     public interface ErrorDecoder {
         /** Returns empty, without reading the body, if the response is not an error of the API. */
@@ -44,7 +44,6 @@ public final class Failover {
     private final EndpointRotation rotation;
     private final ErrorDecoder errors;
 
-    /** Starts with the first endpoint. */
     public Failover(List<Endpoint> endpoints, Transport transport, ErrorDecoder errors) {
         this.errors = errors;
         this.transport = transport;

@@ -42,7 +42,10 @@ final class JdkChannel implements HttpChannel {
 
     private final Optional<TunnelProxy> proxy;
 
-    /** The clients for http and https. Each is built on first use, because loading TLS and the trust store is slow. */
+    /**
+     * The clients for https (key {@code true}) and http. Each is built on first use, because loading TLS and the trust
+     * store is slow.
+     */
     private final Map<Boolean, HttpClient> clients = new HashMap<>();
 
     JdkChannel(ClientOptions options) {

@@ -11,7 +11,10 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** A TLS context that supports no protocol. Without one, the JDK's client loads the default context even for plain HTTP. */
+/**
+ * A TLS context that supports no protocol. It keeps the JDK's client from loading the default context, which is slow
+ * and not needed for plain HTTP.
+ */
 final class NoTls extends SSLContextSpi {
 
     static final SSLContext CONTEXT = new SSLContext(new NoTls(), null, "none") {};

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 public record Request(Method method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
-    /** A key that does not exist. */
+    /** The name of the key that a quorum check reads. The key is not expected to exist. */
     static final String NO_KEY = "/_e3fx";
 
     /** The paths of the JSON gateway that change nothing, although they take a POST. */
@@ -124,7 +124,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return ofKey(Method.GET, directory + NO_KEY).query("quorum", "true");
     }
 
-    /** Whether this is a linearizable read. */
+    /** Whether this is a linearizable v2 read. */
     boolean isQuorumRead() {
         return method == Method.GET && "true".equals(query.get("quorum"));
     }

@@ -118,8 +118,8 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
     }
 
     /**
-     * Forwards plain HTTP requests unchanged, because servers accept an absolute URL as the target (RFC 9112 section
-     * 3.2.2).
+     * Relays one connection to the member. Plain HTTP requests are forwarded unchanged, because servers accept an
+     * absolute URL as the target (RFC 9112 section 3.2.2).
      */
     private void serve(Socket local, Endpoint member) {
         try (local) {
@@ -144,7 +144,10 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
         }
     }
 
-    /** Reads the rest of the request, because closing with unread bytes would reset the connection. */
+    /**
+     * Responds with 502, then reads the rest of the request, because closing with unread bytes would reset the
+     * connection.
+     */
     private void reject(Socket local, String reason) throws IOException {
         write(
                 local,

@@ -1,7 +1,7 @@
 package io.e3fx.client.kv;
 
 /**
- * The number of keys in a directory and below it.
+ * The number of keys in a range, such as a directory with its subdirectories.
  *
  * @param keys the keys that were counted; directories are not keys
  * @param precision how the number relates to the actual one

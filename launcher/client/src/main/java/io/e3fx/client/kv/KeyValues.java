@@ -9,30 +9,38 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The keys of one cluster, as a flat, ordered map. All methods block. A read throws, and is cancelled by interruption. A
- * write returns its outcome, which is unknown if the thread is interrupted. Thread-safe.
+ * The keys of one cluster, as a flat, ordered map. All methods block. A read throws, and is cancelled by interruption.
+ * A write returns its outcome, which is unknown if the thread is interrupted. Thread-safe.
  *
- * <p>A v2 store accepts only the ranges of one whole directory, and throws {@link IllegalArgumentException} for others.
+ * <p>A v2 store can scan and count only one whole directory, and throws {@link IllegalArgumentException} for any other
+ * range.
  */
 public interface KeyValues {
     /** A count that reflects all changes up to a revision. */
     record Counted(KeyCount count, long revision) {}
 
-    /** Reads what is stored under exactly this key, with its TTL. Only a v2 store can return a directory. */
+    /** Reads what is stored under exactly this key, with its TTL. The result is a directory only in a v2 store. */
     Optional<Stored> get(Key key) throws EtcdException, InterruptedException;
 
     Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException;
 
     /**
-     * Counts the keys in disjoint ranges. The cost for the member grows with their number. The result is a lower bound
-     * for a large v2 directory, or if the user may not read all of a range. An unreadable single-key range is ignored.
+     * Counts the keys in disjoint ranges. The cost for the member grows with the number of keys. The result is a lower
+     * bound for a large v2 directory, or if the user may not read all of a range. An unreadable single-key range is
+     * ignored.
      */
     Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException;
 
-    /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
+    /**
+     * Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are omitted. A v2 store
+     * returns nothing, because its listings always include the values.
+     */
     List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
-    /** When a lease expires; absent if the user may not read it. */
+    /**
+     * Returns when a lease expires; absent if the user may not read the lease, at a past revision, in a snapshot, and
+     * in v2.
+     */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
 
     WriteOutcome write(Write write);

@@ -21,7 +21,7 @@ public interface Revisions {
     /** Whether a write can attach keys to this lease now. */
     boolean hasLease(long lease) throws EtcdException, InterruptedException;
 
-    /** Counts the readable keys at and below a path without reading them. */
+    /** Counts the readable keys that a prefix delete would remove, without fetching the keys under the prefix. */
     long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException;
 
     /** The keys that a prefix delete removed at this revision; incomplete if the thread is interrupted. */

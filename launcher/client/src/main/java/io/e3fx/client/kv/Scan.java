@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * A read of a range, streamed page by page, and in v3 in key order.
+ * A read of a range, streamed page by page. In v3, the entries arrive in key order.
  *
  * @param hasSmallPages whether to spend more requests to keep each one cheap for the member
  * @param wantsValues if false, entries may lack their values, TTLs and leases
@@ -66,7 +66,7 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
      * @param knownKeys the total number of keys in the ranges that have been started
      * @param bytes the size of the response
      * @param latency how long the member took for this page
-     * @param isLast whether this page completes a range
+     * @param isLast whether this is the last page of the scanned range or path
      */
     public record Page(long knownKeys, int bytes, Duration latency, boolean isLast) {}
 
@@ -75,7 +75,8 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
      *
      * @param revision the revision of the last page; absent for a store without revisions
      * @param unreadable the ranges that the user may not read, which may contain more keys
-     * @param omitsHiddenKeys whether the store may have left keys out of its listings
+     * @param omitsHiddenKeys whether the store omits some keys from its listings, as v2 does for names that start with
+     *     an underscore
      */
     public record Coverage(OptionalLong revision, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
         public Coverage {

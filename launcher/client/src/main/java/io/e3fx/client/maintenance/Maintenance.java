@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 
 /**
  * Maintenance operations on members. Thread-safe; blocks as {@code ClusterClient} does. While authentication is
- * enabled, users without the root role are rejected with {@link Reason#PERMISSION_DENIED}.
+ * enabled, most operations reject users without the root role with {@link Reason#PERMISSION_DENIED}.
  */
 public interface Maintenance {
 
@@ -51,7 +51,10 @@ public interface Maintenance {
         }
     }
 
-    /** A hash of a member's keys and their history. Hashes are comparable only if both revisions are equal. */
+    /**
+     * A hash of a member's keys and their history. Hashes are comparable only if they agree in {@code revision} and
+     * {@code compactRevision}.
+     */
     record KeysHash(long revision, long compactRevision, int hash) {}
 
     /** Receives a snapshot in chunks. */
@@ -68,7 +71,7 @@ public interface Maintenance {
 
     Status status(Endpoint member) throws EtcdException, InterruptedException;
 
-    /** Hashes the keys up to a revision, or up to the newest if it is 0. The member reads its whole database. */
+    /** Hashes the keys up to a revision, where 0 means the newest. The member reads its whole database. */
     KeysHash hashKeys(Endpoint member, long revision) throws EtcdException, InterruptedException;
 
     /** The cluster's revision, by a linearizable read; absent if no quorum responds. */

@@ -48,7 +48,7 @@ public record MaintenanceMembers(ObservedCluster cluster) {
                 .toList();
     }
 
-    /** The skipped voters that have a database. */
+    /** The skipped voters, except those that have never started and so have no database. */
     public List<ObservedMember> missingVoters() {
         return skipped().stream()
                 .filter(member -> !member.isLearner() && member.observedState() != ObservedState.UNSTARTED)

@@ -39,7 +39,7 @@ public final class MemberLocator {
     public static final String PROXY_ID = "0";
 
     /**
-     * The location of a member.
+     * Where a member was found in one round of probes.
      *
      * @param address where the member responds; otherwise its last known or user-entered address
      */

@@ -7,7 +7,7 @@ import java.util.List;
  * How the app reaches a member, or why it cannot. Immutable.
  *
  * @param advertised the member's client URLs, for display only: they may lead to another server
- * @param report what other members say about it while it does not respond
+ * @param report the member's state according to its peers, while it does not respond to the app
  */
 public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, Report report) {
 

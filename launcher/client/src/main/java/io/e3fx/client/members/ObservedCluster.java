@@ -69,7 +69,7 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 .max();
     }
 
-    /** Returns the highest Raft index that any member has applied. */
+    /** Returns the highest Raft index of any member. */
     public OptionalLong raftIndex() {
         return members.stream()
                 .flatMapToLong(member -> member.raftIndex().stream())

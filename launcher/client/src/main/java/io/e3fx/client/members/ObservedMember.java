@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param id the hexadecimal member ID
  * @param name the name, or the ID if the member has no name yet
  * @param clientUrl the known address; present whenever the member {@linkplain ObservedState#isUp is up}
- * @param raftIndex the applied Raft index
+ * @param raftIndex the Raft index that the member reports
  * @param etcdIndex the index of the newest applied change
  * @param latency the response time
  * @param downSince when the member stopped responding
@@ -94,7 +94,9 @@ public record ObservedMember(
         }
     }
 
-    /** Whether it has stopped responding at its advertised URL, although its peers are still connected to it. */
+    /**
+     * Whether the member has stopped responding at its advertised URL, although its peers report that it is running.
+     */
     public boolean isUnresponsive() {
         return observedState == ObservedState.UNREACHABLE
                 && clientUrl.isPresent()

@@ -62,7 +62,7 @@ public record TlsFiles(
         this(trustedCa, certificate, key, check, Source.LOCAL);
     }
 
-    /** Enables verification of the server's certificate. */
+    /** Describes local files, with verification of the server's certificate enabled. */
     public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key) {
         this(trustedCa, certificate, key, Check.ON);
     }

@@ -17,13 +17,16 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Reads a server's certificate by the route that the clients take. Thread-safe.
+ * Reads a server's certificate in a TLS handshake, through the connection's tunnel if it has one. Thread-safe.
  *
  * @param limit the connect and read timeout
  */
 public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration limit) {
 
-    /** How long to wait for a rejection. A server sends it right after the handshake, so a short wait is enough. */
+    /**
+     * How long to wait for a rejection of the client certificate. A server sends it right after the handshake, so a
+     * short wait is enough.
+     */
     private static final int REJECTION_MILLIS = 150;
 
     public static TlsHandshake of(ClientOptions options, Duration limit) {
@@ -33,7 +36,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
                 limit);
     }
 
-    /** Returns the certificate if both sides accept each other. */
+    /** Returns the server's certificate. Fails if the client or the server rejects the other's certificate. */
     public X509Certificate verified(Endpoint endpoint) throws IOException, GeneralSecurityException {
         return handshake(context.isPresent() ? context.get() : SSLContext.getDefault(), endpoint, true);
     }
@@ -59,7 +62,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
         }
     }
 
-    /** Opens a TCP connection by the route that the clients take. */
+    /** Opens a TCP connection, through the tunnel if there is one. */
     public Socket connect(Endpoint endpoint) throws IOException {
         if (tunnel.isPresent()) {
             return tunnel.get().connect(endpoint, limit);

@@ -15,7 +15,6 @@ import javax.net.ssl.SSLHandshakeException;
 /** Describes the failure of a connection in a few words. Stateless. */
 public final class FailureText {
 
-    /** The text for an unknown host name. */
     public static final String UNKNOWN_HOST = "host name not found";
 
     /**

@@ -18,7 +18,10 @@ public final class FanOut {
 
     private FanOut() {}
 
-    /** The results in the order of the members. Interruption cancels the requests. */
+    /**
+     * Polls each member on its own thread, and returns the results in the order of the members. Interruption cancels
+     * the requests.
+     */
     public static <M, T> List<T> poll(Scheduler scheduler, List<M> members, Poll<M, T> poll)
             throws InterruptedException {
         try (ExecutorService threads = scheduler.executor("fan-out")) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * A change, at its place in the key tree. Immutable.
  *
- * @param label the store's word for the operation, such as {@code set} or v2's {@code compareAndSwap}
+ * @param label the name of the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
  * @param prevNode the previous node, if one was replaced, updated or deleted
- * @param revision the event's position in the watch. It is the node's mod revision, except for a key that reappears in the
- *     tree because the directory of the same name is gone
+ * @param revision the event's position in the watch. It is the node's mod revision, except for a key that reappears in
+ *     the tree because the directory of the same name is gone
  */
 public record Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
 
@@ -19,7 +19,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         this(type, label, node, prevNode, node.modRevision());
     }
 
-    /** Places the effect of a write in the tree. */
+    /** Converts the event of a write to an event at this path. */
     public static Event of(TreePath path, WriteEvent written) {
         return new Event(
                 written.type(),

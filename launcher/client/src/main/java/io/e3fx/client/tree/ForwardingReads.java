@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** The base of a decorator. Writes are left abstract, so that none can bypass the decorator. */
+/**
+ * The base class for {@link KeyAccess} decorators, which forwards all reads. Writes are left abstract, so that none can
+ * bypass the decorator.
+ */
 public abstract class ForwardingReads implements KeyAccess {
     protected abstract KeyAccess delegate();
 

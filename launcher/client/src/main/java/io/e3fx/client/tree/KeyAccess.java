@@ -17,7 +17,7 @@ public interface KeyAccess extends KeyValues {
     /** The tree node at a path, if any, as of a revision of the responding member. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
-    /** Like {@link #get}, but places the result at the path. */
+    /** Like {@link #get}, but returns a tree node with the given path. */
     default Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
         return get(path.key()).map(stored -> KeyNode.of(path, stored));
     }
@@ -54,8 +54,8 @@ public interface KeyAccess extends KeyValues {
     Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /**
-     * Returns the path of a key without sending a request. It is that of an own key only if this connection has listed or
-     * watched a directory of the same name.
+     * Returns the path of a key without sending a request. The result is an {@linkplain TreePath#own own key} only if
+     * this connection has listed or watched a directory of the same name.
      */
     TreePath locate(Key key);
 
@@ -64,7 +64,7 @@ public interface KeyAccess extends KeyValues {
         TreePath path = locate(key).plain();
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
-                // A directory marker has no row of its own.
+                // An e3w placeholder key is shown as the directory itself, not as an own key.
                 && !(findInTree(path.own()).orElse(null) instanceof DirectoryNode);
         return isOwn ? path.own() : path;
     }

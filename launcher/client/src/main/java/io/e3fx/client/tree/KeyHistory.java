@@ -44,7 +44,7 @@ public interface KeyHistory {
      * Reads recent changes, oldest first for each key. Each has the previous value, if there was one, and no TTL.
      *
      * @param key a key or directory; the root stands for all keys
-     * @param scope whether the keys below it count, too
+     * @param scope whether to include the keys below {@code key}
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */

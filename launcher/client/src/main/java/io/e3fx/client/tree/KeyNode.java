@@ -7,7 +7,10 @@ import io.e3fx.client.kv.Versioned;
 /** A key or a directory at its place in the key tree. Immutable. */
 public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode {
 
-    /** Places an entry or a directory in the tree. The path may differ from its key, because v2 resolves dot segments. */
+    /**
+     * Returns the tree node for an entry or a directory. The path may differ from the stored key, because v2 resolves
+     * dot segments.
+     */
     static KeyNode of(TreePath path, Stored stored) {
         return stored instanceof DirectoryNode directory
                 ? directory.at(path)
@@ -16,7 +19,7 @@ public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode 
 
     TreePath path();
 
-    /** Returns this node as the flat model sees it. */
+    /** Returns the entry or directory that this node shows. */
     Stored stored();
 
     KeyNode at(TreePath other);

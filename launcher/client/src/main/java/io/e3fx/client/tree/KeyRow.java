@@ -27,7 +27,7 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
         this(path, new KeyEntry(path.key(), value, expiration, ttl, modRevision, createRevision));
     }
 
-    /** Places an entry at its plain path, which is never that of an own key. */
+    /** Creates the row for an entry, without marking its path as an {@linkplain TreePath#own own key}. */
     public static KeyRow of(KeyEntry entry, char separator) {
         return new KeyRow(TreePath.of(entry.key().bytes(), separator), entry);
     }

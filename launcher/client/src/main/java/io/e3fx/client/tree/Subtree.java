@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The entries at and below a path, in memory. Pass it to a plan as it is, because an adapter's implementation may hold
- * more than its keys. Immutable.
+ * The entries at and below a path, in memory. Pass the object itself to a plan rather than only its keys, because a v2
+ * subtree also holds directories. Immutable.
  */
 public interface Subtree {
     record Flat(List<KeyRow> keys, List<KeyRange> unreadable) implements Subtree {
@@ -33,12 +33,12 @@ public interface Subtree {
         return List.of();
     }
 
-    /** Whether the store may have left keys out of its listings. */
+    /** Whether the store omits some keys from its listings, as v2 does for hidden keys. */
     default boolean omitsHiddenKeys() {
         return false;
     }
 
-    /** Returns the prefixes in any order, with duplicates. */
+    /** Returns the directories above the keys, in any order, with duplicates. */
     default Stream<TreePath> prefixes() {
         return keys().stream().flatMap(key -> key.path().ancestors().stream());
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A place in the tree of prefixes. One {@link Key} can have several paths.
- * A directory is named like a key: {@code /a} holds
- * the keys that begin with {@code /a/}. The root holds all keys, with or without a leading separator. Immutable.
+ * A place in the tree of prefixes. One {@link Key} can have several paths, which differ in {@code separator} or
+ * {@code isOwn}. A directory is named like a key: {@code /a} holds the keys that begin with {@code /a/}. The root holds
+ * all keys, with or without a leading separator. Immutable.
  *
  * @param bytes the exact key; empty for the root, since no key is empty
  * @param separator where the tree splits the key; one of {@link #SEPARATORS}
@@ -101,7 +101,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
         return KeyRange.withPrefix(prefix());
     }
 
-    /** Returns {@link #range}, and that of the own key unless this is the root. */
+    /** Returns {@link #range}, plus the range of the directory's own key unless this is the root. */
     public List<KeyRange> ranges() {
         return isRoot() ? List.of(range()) : List.of(range(), KeyRange.of(key()));
     }

@@ -3,7 +3,7 @@ package io.e3fx.client.tree;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Scan;
 
-/** A sink that also wants the directories of a store that has them. A v3 scan reports none. */
+/** A sink that also receives the directories of a v2 store. A v3 scan reports no directories. */
 public interface TreeSink extends Scan.Sink<KeyRow> {
     /** A fact about a v2 store that a scan cannot report as an entry. */
     enum Omission {
@@ -19,6 +19,6 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
-    /** Reports that the entries at a path are incomplete, and why. */
+    /** Receives a fact about the directory at this path that the entries do not show. */
     default void omitted(TreePath path, Omission omission) {}
 }

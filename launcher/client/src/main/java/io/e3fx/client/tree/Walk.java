@@ -3,9 +3,9 @@ package io.e3fx.client.tree;
 import java.util.List;
 
 /**
- * A read of the rows at and below paths, streamed page by page. A directory marker is an ordinary key. In v3, keys arrive
- * in order, except that a key such as {@code /a} may follow longer keys that start with it, because only those show
- * whether {@code /a} is also a directory.
+ * A read of the rows at and below paths, streamed page by page. An e3w placeholder for a directory is reported as an
+ * ordinary key. In v3, keys arrive in order, except that a key such as {@code /a} may follow longer keys that start
+ * with it, because only those show whether {@code /a} is also a directory.
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, rows may lack their values, TTLs and leases

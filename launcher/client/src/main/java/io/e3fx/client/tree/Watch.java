@@ -6,15 +6,15 @@ import java.util.OptionalLong;
  * The parameters of a watch. Immutable.
  *
  * @param key the key or directory, which need not exist
- * @param waitIndex the first index to report, either past (the last 1000 events are retained) or future; absent to
- *     start now
+ * @param waitIndex the first index to report, either past (v2 retains the last 1,000 events) or future; absent to start
+ *     now
  */
 public record Watch(TreePath key, Scope scope, OptionalLong waitIndex) {
 
     public enum Scope {
         /** Changes to the key itself, including the deletion of one of its ancestor directories. */
         KEY,
-        /** The key and all its descendants, except hidden ones. */
+        /** The key and all its descendants, except hidden v2 keys. */
         SUBTREE
     }
 

@@ -55,7 +55,7 @@ final class AuthCodec {
         return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", List.of()));
     }
 
-    /** A change of a user's roles; the field is {@code grant} or {@code revoke}. */
+    /** Encodes a change of a user's roles; {@code field} is {@code grant} or {@code revoke}. */
     static String userWithRoles(String name, String field, List<String> roles) {
         return PLAIN.write(EMPTY.with("user", name).with("roles", NULL).with(field, roles.isEmpty() ? NULL : roles));
     }
@@ -64,7 +64,7 @@ final class AuthCodec {
         return PLAIN.write(EMPTY.with("role", name).with("permissions", permissions(NULL, NULL)));
     }
 
-    /** A change of a role's permissions; the field is {@code grant} or {@code revoke}. */
+    /** Encodes a change of a role's permissions; {@code field} is {@code grant} or {@code revoke}. */
     static String roleChange(String name, String field, Access access, List<String> patterns) {
         Object keys = patterns.isEmpty() ? NULL : patterns;
         return PLAIN.write(EMPTY.with("role", name)

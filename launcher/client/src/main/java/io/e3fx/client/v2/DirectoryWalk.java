@@ -61,7 +61,7 @@ public final class DirectoryWalk {
         return hasListed ? tree : Subtree.of(tree.keys());
     }
 
-    /** Returns the sink if it wants directories, and otherwise one that ignores them. */
+    /** Returns the sink itself if it is a {@link TreeSink}, and otherwise an adapter that ignores directories. */
     private static TreeSink forDirectories(Scan.Sink<KeyRow> sink) {
         return sink instanceof TreeSink tree ? tree : sink::entry;
     }

@@ -69,7 +69,7 @@ final class SubtreeCollector implements TreeSink {
         }
     }
 
-    /** Leaves out the directories that were deleted during the read. */
+    /** Returns the collected nodes, except the directories that were deleted during the read. */
     List<KeyNode> existing() {
         return nodes.stream()
                 .filter(node -> node instanceof KeyRow || !deleted.contains(node.path()))

@@ -113,7 +113,10 @@ final class V2AccountAccess implements AccountAccess {
         return now.value().roles().contains(role) ? now : auth.grantRoles(user, List.of(role));
     }
 
-    /** v2 grants are additive and fail for existing permissions, so only the difference is sent. */
+    /**
+     * Sets a role's permission. v2 grants are additive and fail for existing permissions, so only the difference is
+     * sent.
+     */
     private Reply<AuthRole> allow(String name, Permission permission) throws EtcdException, InterruptedException {
         String pattern = pattern(permission.keys());
         Reply<AuthRole> role = auth.role(name);

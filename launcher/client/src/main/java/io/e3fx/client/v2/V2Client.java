@@ -402,8 +402,8 @@ public final class V2Client implements ClusterClient {
     }
 
     /**
-     * Adds a trailing slash to the connection's directory: a role for {@code /app/*} may read {@code /app/}, but not
-     * {@code /app}.
+     * Returns the path to request. The connection's start directory gets a trailing slash, because a role for
+     * {@code /app/*} may read {@code /app/}, but not {@code /app}.
      */
     private String requestPath(TreePath key) {
         String prefix = key.prefix().text();
@@ -414,7 +414,7 @@ public final class V2Client implements ClusterClient {
         return Request.ofKey(Request.Method.PUT, key).query("dir", "true");
     }
 
-    /** Rejects a request that the API cannot express. */
+    /** Creates the rejection for a request that the API cannot express. */
     static RejectedException unsupported(String message) {
         return new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
     }

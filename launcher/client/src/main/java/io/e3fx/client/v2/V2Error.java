@@ -19,7 +19,7 @@ public record V2Error(int httpStatus, int code, String message, Optional<String>
         };
     }
 
-    /** A wrong password and a missing permission have the same code. */
+    /** Also true for a missing permission, which v2 reports with the same code as a wrong password. */
     @Override
     public boolean mayNeedLogin() {
         return needsLogin() || code == ErrorCode.UNAUTHORIZED;

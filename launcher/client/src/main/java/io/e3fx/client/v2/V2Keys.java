@@ -59,7 +59,7 @@ final class V2Keys implements KeyAccess {
         return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
     }
 
-    /** The same as {@link #findInTree}, because v2 reads keys and directories with the same request. */
+    /** Reads through {@link #findInTree}, because v2 reads keys and directories with the same request. */
     @Override
     public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
         return findInTree(locate(key)).map(KeyNode::stored);

@@ -30,7 +30,7 @@ public final class KeyCalls {
         return request("kv/range", RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd()));
     }
 
-    /** Watches a range, starting now. */
+    /** Builds the request that watches a range, starting now. */
     public static RawRequest watch(KeyRange keys) {
         ByteRange range = ByteRange.of(keys);
         return request(

@@ -42,7 +42,10 @@ final class MutationRun {
     /** The default of {@code --max-request-bytes}. */
     private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
 
-    /** A larger mutation is not worth trying as one transaction; etcd warns of a limit above 10 MiB. */
+    /**
+     * A mutation above this limit or {@link #MAX_TRIED_BYTES} is split without first being tried as one transaction.
+     * etcd warns if its request limit is set above 10 MiB.
+     */
     private static final int MAX_TRIED_OPS = 20_000;
 
     private static final long MAX_TRIED_BYTES = 10 << 20;
@@ -150,7 +153,7 @@ final class MutationRun {
             }
             ops += ops(writes);
             bytes += bytes(writes);
-            // Limit the grants per transaction, because their TTLs are already running before it is sent.
+            // Limit the new leases per transaction, because their TTLs start to run before the transaction is sent.
             grants += writes.stream().filter(leases::needsOwnGrant).count();
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes

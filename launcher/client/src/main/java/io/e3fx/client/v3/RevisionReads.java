@@ -129,7 +129,10 @@ final class RevisionReads {
         return new Changes.Complete(events);
     }
 
-    /** Throws {@link TooLargeException} as soon as a page shows that the ranges exceed the bounds. */
+    /**
+     * Reads the ranges at a revision. Throws {@link TooLargeException} as soon as a page shows that they exceed the
+     * bounds.
+     */
     private Map<ByteString, KeyValue> read(List<ByteRange> ranges, long at) throws EtcdException, InterruptedException {
         Map<ByteString, KeyValue> found = new HashMap<>();
         AtomicLong valueBytes = new AtomicLong();

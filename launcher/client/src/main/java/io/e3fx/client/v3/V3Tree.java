@@ -33,7 +33,7 @@ import java.util.function.IntConsumer;
 
 /** Derives the key tree from the separators in v3 keys. Thread-safe. */
 final class V3Tree extends V3Keys implements KeyAccess {
-    /** Receives the listed directories; {@link ChangeStream} reports their changes. */
+    /** The directories that have been listed; {@link ChangeStream} reports their changes. */
     private final Set<TreePath> directories;
 
     /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(TreePath, Runnable)}. */

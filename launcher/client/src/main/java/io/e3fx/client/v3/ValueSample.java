@@ -50,7 +50,7 @@ public final class ValueSample {
         this.bounds = bounds;
     }
 
-    /** Stops at the first value that matches. */
+    /** Searches the values under a prefix, and stops at the first match. */
     public Outcome find(Bytes prefix, Predicate<Bytes> isWanted) throws EtcdException, InterruptedException {
         calls.readableOf(ByteRange.below(Pairs.bytes(prefix)))
                 .forEach(range -> unread.add(new Rest(range, prefix.size())));

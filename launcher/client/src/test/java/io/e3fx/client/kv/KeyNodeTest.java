@@ -34,7 +34,7 @@ class KeyNodeTest {
     }
 
     @Test
-    void placesEntryAtPathThatV2HasNormalized() {
+    void nodeKeepsTypedPathEvenIfV2NormalizedTheKey() {
         KeyEntry entry =
                 new KeyEntry(Key.of("/b"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 2, 1);
         TreePath typed = TreePath.of("/a/.././b");

@@ -45,7 +45,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void rootHasNeitherKeyNorIndexes() throws IOException {
+    void parsesRootWithoutKeyOrIndexes() throws IOException {
         V2Response event = read("{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
                 + "\"modifiedIndex\":4,\"createdIndex\":3}]}}");
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test snapshot is compacted at revision 2. Revision 4 puts five large keys, and revision 5 deletes one key. */
+/** The test snapshot is compacted at revision 3. Revision 4 puts five large keys, and revision 5 deletes one key. */
 class SnapshotClientTest {
     private SnapshotFile file;
     private V3Client client;

@@ -40,7 +40,7 @@ public final class KeyExpirations {
         return left;
     }
 
-    /** Returns a copy of the node with the remaining TTL of its lease. */
+    /** Returns a copy of the entry with the remaining TTL of its lease. */
     public KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
         return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
     }

@@ -23,7 +23,10 @@ public final class PageCursor {
         LARGE(100, 5_000, 8),
         /** Small pages, so that each request is cheap for the member. */
         SMALL(16, 1_000, 4),
-        /** Large pages of keys without values. The requested range is narrowed as for {@link #SMALL}. */
+        /**
+         * Large pages of keys without values. As with {@link #SMALL}, the requests of a long scan are narrowed to a
+         * prefix.
+         */
         NAMES(500, 10_000, 8),
         /**
          * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never

@@ -34,7 +34,7 @@ public final class RangeReader {
     private long revision;
     private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
 
-    /** If {@code revision} is 0, the reader uses the revision of the first response. */
+    /** Creates a reader. If {@code revision} is 0, it uses the revision of the first response. */
     public RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
         this.isPinned = calls.pinnedRevision() > 0;

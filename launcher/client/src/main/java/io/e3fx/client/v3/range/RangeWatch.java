@@ -29,7 +29,10 @@ import java.util.regex.Pattern;
 
 /** An open watch of ranges. One thread reads it, and any thread may close it. */
 public final class RangeWatch implements AutoCloseable {
-    /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
+    /**
+     * The maximum number of revisions in one watch response (etcd's {@code watchBatchMaxRevs}). A response with fewer
+     * has all events up to the revision in its header.
+     */
     private static final int BATCH_REVISIONS = 1000;
 
     private static final long PROGRESS_WATCH_ID = -1;
@@ -47,7 +50,10 @@ public final class RangeWatch implements AutoCloseable {
         this.start = start;
     }
 
-    /** Watches the ranges from revision {@code since} on. Errors name the subject. The caller closes the result. */
+    /**
+     * Watches the ranges from revision {@code since} on. {@code subject} names the watched keys in errors. The caller
+     * closes the result.
+     */
     public static RangeWatch open(
             V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
             throws EtcdException, InterruptedException {
@@ -74,7 +80,7 @@ public final class RangeWatch implements AutoCloseable {
         return stream;
     }
 
-    /** The response headers. Events follow their {@code etcdIndex}. */
+    /** Returns the reply that opened the watch. The watch delivers the events after its {@code etcdIndex}. */
     public Reply<String> start() {
         return start;
     }
@@ -87,7 +93,10 @@ public final class RangeWatch implements AutoCloseable {
                         .build());
     }
 
-    /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
+    /**
+     * Waits for the member's next message, without checking it for a cancellation; absent when the stream was closed or
+     * has ended.
+     */
     public Optional<WatchResponse> response() throws EtcdException, InterruptedException {
         Endpoint endpoint = start.endpoint();
         if (opened.response().isClosed()) {

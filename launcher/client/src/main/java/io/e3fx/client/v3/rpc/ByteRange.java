@@ -40,7 +40,7 @@ public record ByteRange(ByteString from, ByteString end) {
                 key.equals(ZERO) ? ByteString.EMPTY : key, rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
     }
 
-    /** One key. */
+    /** Returns the range that contains only this key. */
     public static ByteRange only(ByteString key) {
         return new ByteRange(key, after(key));
     }

@@ -52,7 +52,7 @@ public final class GrpcErrors {
         return rejected(Reason.NOT_FOUND, "Key not found", subject, revision, endpoint);
     }
 
-    /** Creates a rejection that has a message but no error code. */
+    /** Creates a rejection for a request that the client itself finds invalid. */
     public static RejectedException rejectedWithMessage(String message, Endpoint endpoint) {
         int status = httpStatus(GrpcException.INVALID_ARGUMENT);
         return new RejectedException(EtcdError.of(Reason.REJECTED, status, message), endpoint);

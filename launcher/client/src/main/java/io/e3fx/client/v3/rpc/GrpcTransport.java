@@ -32,7 +32,7 @@ final class GrpcTransport implements V3Transport {
     private static final int PREFIX_BYTES = 5;
     private static final int OK = 200;
 
-    /** A member may have to process gigabytes of data before it responds. */
+    /** The timeout of maintenance calls. A member may have to process gigabytes of data before it responds. */
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
 
     private static final Duration LEADER_CHECK_TIMEOUT = Duration.ofSeconds(1);

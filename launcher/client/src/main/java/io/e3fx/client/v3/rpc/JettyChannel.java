@@ -69,7 +69,7 @@ final class JettyChannel implements GrpcChannel {
         options.tls().ifPresent(tls::setSslContext);
         ClientConnector connector = new ClientConnector();
         connector.setSslContextFactory(tls);
-        // Start TLS lazily on the first https request, because loading it and the trust store is slow.
+        // Start TLS lazily on the first https request, because loading TLS and the trust store is slow.
         connector.unmanage(tls);
         connector.setConnectTimeout(limits.connectTimeout());
         HTTP2Client http2 = new HTTP2Client(connector);

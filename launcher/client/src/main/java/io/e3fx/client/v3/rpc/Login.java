@@ -37,7 +37,10 @@ final class Login {
         this.transport = transport;
     }
 
-    /** The token of the user; absent while authentication is disabled. A rejected password is never sent again. */
+    /**
+     * Returns the user's token, and logs in if necessary; absent without credentials or while authentication is
+     * disabled. A rejected password is never sent again.
+     */
     Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -183,7 +183,7 @@ public final class V3Calls {
         var _ = rotation.execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
-    /** A stream, and its first message. */
+    /** An open stream and its first message, which has already been read. */
     public record Opened<A extends Message>(V3Transport.Responses<A> response, Reply<A> first) {}
 
     private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message query)

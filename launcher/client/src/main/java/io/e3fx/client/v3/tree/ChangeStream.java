@@ -53,7 +53,7 @@ public final class ChangeStream implements WatchStream {
      */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
-    /** A reader needs a noticeable time for this many events. */
+    /** The number of undelivered events that counts as a backlog, because processing them takes noticeable time. */
     private static final int BACKLOG_EVENTS = 5_000;
 
     private final V3Calls calls;
@@ -178,7 +178,10 @@ public final class ChangeStream implements WatchStream {
         }
     }
 
-    /** After a mass delete, the directories are also reported ahead of their keys, so that a view can drop them at once. */
+    /**
+     * Queues the events for directories that have become empty. After a mass delete, they are also queued before the
+     * events of their keys, so that a view can drop each directory at once.
+     */
     private void reportEmptied() throws EtcdException, InterruptedException {
         List<Event> events = emptied.remove(revision);
         if (hasBacklog && ready.getFirst().revision() == revision) {

@@ -113,7 +113,7 @@ public final class PastChanges {
         return calls.readableOf(new ByteRange(name, below.end()));
     }
 
-    /** Returns whether the range is known to have been read completely. */
+    /** Delivers the changes in one range, and returns whether they are known to be complete. */
     private boolean read(ByteRange range, Predicate<ByteString> isWanted) throws EtcdException, InterruptedException {
         seen = before();
         OptionalLong last = lastChange(range);

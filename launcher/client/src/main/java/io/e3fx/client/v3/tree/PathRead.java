@@ -19,7 +19,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Scans the keys that a path of the tree stands for, and identifies own keys. Used once, by one thread. */
+/**
+ * Scans the keys that a path of the tree stands for, and marks each {@linkplain TreePath#own own key}. Used once, by
+ * one thread.
+ */
 public final class PathRead {
     private final V3Calls calls;
     private final RangeScan ranges;

@@ -38,7 +38,7 @@ public final class TreeNodes {
         return node instanceof KeyRow row ? new KeyRow(path, leases.withTtl(row.entry())) : node;
     }
 
-    /** A change of one key, without TTLs. */
+    /** Converts a watch event to a tree event, without TTLs. */
     static Event event(TreePath path, io.e3fx.messages.Event event) {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(of(path, event.getPrevKv())) : Optional.empty();
@@ -58,7 +58,7 @@ public final class TreeNodes {
         return of(path(calls, pair.getKey()), pair).stored();
     }
 
-    /** Returns the path of an own key if the tree shows a directory at this path. */
+    /** Returns {@code path.own()} if the tree shows a directory at this path, and otherwise the path itself. */
     public static TreePath locate(TreePath path, Set<TreePath> directories, Optional<TreePath> top) {
         return directories.contains(path) || top.equals(Optional.of(path)) ? path.own() : path;
     }

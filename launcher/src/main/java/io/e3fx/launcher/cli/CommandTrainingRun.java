@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** The training run for the command line's AOT cache: runs common commands against a temporary cluster. */
 public final class CommandTrainingRun {
 
-    /** {@code up} fails because the cluster is running, but it has loaded most of its classes by then. */
+    /** The commands to run. {@code up} fails because the cluster is running, but it loads most of its classes first. */
     private static final List<String> COMMANDS = List.of(
             "etcdctl put key value",
             "etcdctl get key",

@@ -65,7 +65,8 @@ public final class Main {
     /** Runs one command and exits with its status. */
     public static void main(String[] args) {
         if (args.length > 0 && !args[0].equals(ETCDCTL)) {
-            // Jackson needs BigDecimal, whose initialization takes as long as parsing the arguments.
+            // Initialize BigDecimal in the background. Jackson needs the class later, and initializing it takes as long
+            // as parsing the arguments.
             Thread.ofPlatform().daemon().start(() -> {
                 var _ = BigDecimal.ONE.signum();
             });
@@ -104,7 +105,10 @@ public final class Main {
         return commandLine(console, environment, HELP);
     }
 
-    /** Builds only the called subcommand, because each one takes time, unless it is unknown or refers to the others. */
+    /**
+     * Builds the parser with only the called subcommand, to start faster. Help, completion and an unknown command need
+     * all subcommands.
+     */
     private static CommandLine commandLine(Console console, Map<String, String> environment, String called) {
         CommandLine line = new CommandLine(new E3fxCommand(console));
         Map<String, Supplier<Object>> commands = commands(CommandContext.of(console, environment));
@@ -116,7 +120,8 @@ public final class Main {
         });
         addHelp(line);
         if (needsAll || called.equals(CTL)) {
-            // Help, completion and ctl's fallback to v3 inspect etcdctl's commands. They have their own help options.
+            // Help, completion and ctl's fallback to v3 inspect etcdctl's commands. Add these commands after addHelp,
+            // because they already have help options.
             line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
         }
         line.getCommandSpec()

@@ -14,16 +14,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Enables auth with the stored root password. It is recorded last, so the next start repeats an interrupted setup. */
+/**
+ * Enables auth with the stored root password. The marker file is written last, so the next start repeats an interrupted
+ * setup.
+ */
 public final class AuthSetup {
-    /** Allows for an election, and for the upgrade of a new cluster's data format. */
+    /**
+     * How long the setup is retried. This allows for an election, and for the upgrade of a new cluster's data format.
+     */
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private AuthSetup() {}
 
-    /** Returns once every ready member rejects guests. The cluster must have been created with auth. */
+    /** Enables auth, and waits until every ready member enforces it. The cluster must have been created with auth. */
     public static void run(LocalCluster cluster) throws ClusterException, InterruptedException {
         LocalAccess access = cluster.layout().access();
         long end = System.nanoTime() + DEADLINE.toNanos();

@@ -58,9 +58,9 @@ public record ClusterHome(Path root) {
     }
 
     /**
-     * The folder of one cluster, whether it exists or not.
+     * Returns the directory of the named cluster, which need not exist.
      *
-     * @param name letters, digits, dots, underscores and hyphens, 64 at most, beginning with a letter or digit
+     * @param name at most 64 letters, digits, dots, underscores and hyphens, beginning with a letter or digit
      */
     public Path folder(String name) {
         if (!ClusterName.isValid(name)) {

@@ -140,7 +140,7 @@ record ClusterOpening(
             settings = settings.withMemory(
                     spec.from().get().check(settings.memory(), wanted.members().size()));
         }
-        // No other process may choose ports until these are recorded.
+        // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             PortPlan plan = PortPlan.bootstrapping(
                     wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());

@@ -19,7 +19,7 @@ public record ClusterStatus(
 
     /** Whether a cluster has an owner process, which determines the lifetime of its members. */
     public enum Ownership {
-        /** A process owns the cluster and stops the members when it exits. */
+        /** A process owns the cluster and, unless the cluster is also detached, stops the members when it exits. */
         OWNED,
         /** There is no owner, and the members keep running without one. */
         DETACHED,

@@ -24,7 +24,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
     /** The response to a {@code down} command. */
     static final String ALL_STOPPED = "all members are stopped; the data is kept";
 
-    /** Enough for a cold JVM to start and replay its log on a slow, busy machine. It usually takes seconds. */
+    /** Long enough for a member to start and replay its log on a slow, busy machine. Starting usually takes seconds. */
     private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
 
     private final LocalCluster cluster;
@@ -196,7 +196,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
                     var _ = start(List.of(name));
                 }
             } catch (ClusterException e) {
-                // A failed process has already emitted its own event.
+                // Report only an incomplete membership change. A process that failed to start emits its own event.
                 cluster.changes().reportIfUnfinished(name, e);
             } catch (NoSuchElementException | InterruptedException _) {
                 // The member was removed, or the cluster was closed.

@@ -59,7 +59,7 @@ final class DiskSpaceWait {
                 restarts.put(died.member(), new Restart(true, nowNanos + pause.toNanos(), longer(pause)));
                 return true;
             }
-            // A manual stop, removal or start cancels the automatic restart.
+            // A manual stop, removal, wipe or start cancels the automatic restart.
             case ClusterEvent.Stopped stopped -> restarts.remove(stopped.member());
             case ClusterEvent.Removed removed -> restarts.remove(removed.member());
             case ClusterEvent.Wiped wiped -> restarts.remove(wiped.member());
@@ -73,7 +73,7 @@ final class DiskSpaceWait {
         return false;
     }
 
-    /** The members to be started now; each is returned once. */
+    /** Returns the members whose restart is due, and marks them as no longer waiting. */
     synchronized List<String> due(long usableBytes, long nowNanos) {
         List<String> due = new ArrayList<>();
         if (usableBytes > ENOUGH_BYTES) {

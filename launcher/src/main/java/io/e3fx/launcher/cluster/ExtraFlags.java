@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** The rules for the etcd flags that a user adds to every member of a local cluster. */
 public final class ExtraFlags {
 
-    /** One argument per flag, so that its name is known without its type. */
+    /** Requires {@code --name} or {@code --name=value} in one argument, so that parsing needs no list of flag types. */
     private static final Pattern SYNTAX = Pattern.compile("--?[a-z][a-z0-9-]*(=\\P{Cntrl}*)?");
 
     private record Owned(String namePattern, String reason) {}
@@ -31,7 +31,10 @@ public final class ExtraFlags {
                     "config-file|log-outputs?|exit-on-stdin-close|stay-file|fault-injection|version|help|h",
                     "e3fx manages the member processes"));
 
-    /** A member validates its TLS settings only if it has a secure URL. The check opens no port and writes no file. */
+    /**
+     * Added to the flags under validation, because a member checks its TLS settings only if it has an HTTPS URL.
+     * Validation opens no port and writes no file.
+     */
     private static final List<String> WITH_TLS = List.of(
             "--auto-tls",
             "--listen-client-urls=https://localhost:2379",
@@ -64,10 +67,12 @@ public final class ExtraFlags {
     }
 
     /**
-     * Validates the flags with the member's own parser, in a short process. Call this before storing or deleting anything.
+     * Validates the flags with the member's own parser, in a short-lived process. Call this before storing or deleting
+     * anything.
      *
      * @return the member's warnings about flags without effect
-     * @throws ClusterException if the launcher owns a flag, or a member would reject it or ignore its value as invalid
+     * @throws ClusterException if a flag is reserved for the launcher, or a member would reject it or ignore its value
+     *     as invalid
      */
     public static List<String> check(List<String> flags) throws ClusterException, InterruptedException {
         for (String flag : flags) {

@@ -70,7 +70,7 @@ final class Housekeeping implements AutoCloseable {
             try {
                 new ClusterSecrets(cluster.layout().access()).renew(now);
             } catch (IOException _) {
-                // The certificates are valid for months yet, and the next attempt is in an hour.
+                // Renewal starts months before the certificates expire, so it is safe to retry in an hour.
             }
         }
     }

@@ -54,7 +54,10 @@ public final class KnownCluster {
 
     /** How much of a cluster to delete. */
     public enum Extent {
-        /** Keys, member identities and logs. The member count, ports and secrets are preserved, unless their file is corrupt. */
+        /**
+         * Keys, member identities and logs. The member count, ports and secrets are preserved, unless
+         * {@code cluster.json} is corrupt.
+         */
         DATA,
         /** The whole directory, so that the cluster no longer exists. */
         EVERYTHING
@@ -304,7 +307,7 @@ public final class KnownCluster {
         }
     }
 
-    /** Returns the members' client endpoints, or the default endpoints if the cluster does not exist yet. */
+    /** Returns the members' client endpoints, or the default endpoints if the cluster record is missing or corrupt. */
     public List<Endpoint> endpoints() {
         try {
             return readStatus().layout().endpoints();
@@ -338,7 +341,7 @@ public final class KnownCluster {
         };
     }
 
-    /** Stops detached members and paused orphans. Writes no file, so it works on a full disk. */
+    /** Stops detached members and paused members whose owner has exited. Writes no data, so it works on a full disk. */
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             List<ProcessHandle> running = files.runningProcesses();

@@ -88,7 +88,7 @@ public final class LocalCluster implements AutoCloseable {
         this.handler = new CommandHandler(this);
         ClientOptions options =
                 layout.access().guestOptions().withLimits(layout.access().withHandshake(HEALTH_LIMITS));
-        // Bind the port now: it is the last step that can fail, and nothing needs to be closed yet.
+        // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), options);
         this.table = new ProcessTableFile(opening.files());
@@ -232,13 +232,13 @@ public final class LocalCluster implements AutoCloseable {
     /** Waits for the given members to become ready, fail or time out. */
     void awaitStart(List<NodeProcess> started, Duration gracePeriod, Duration deadline) throws InterruptedException {
         new StartWait(started, this::quorum, this::emit, nextChange::get).await(gracePeriod, deadline);
-        // The caller's report must not overtake the events that ended the wait.
+        // Wait until the listener has received all queued events, so that it sees them before this method returns.
         CountDownLatch delivered = new CountDownLatch(1);
         try {
             deliveries.execute(delivered::countDown);
             delivered.await();
         } catch (RejectedExecutionException _) {
-            // The cluster was closed, which delivers the pending events.
+            // The cluster is closing, and close() delivers the queued events.
         }
     }
 
@@ -294,7 +294,7 @@ public final class LocalCluster implements AutoCloseable {
         return handler;
     }
 
-    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    /** Returns the member's last Stop, Kill, Pause, Isolate or Slow command since it was started, resumed or healed. */
     public Optional<IssuedCommand> lastFault(String member) {
         return handler.lastFault(member);
     }

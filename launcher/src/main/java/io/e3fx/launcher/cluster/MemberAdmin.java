@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Sends admin requests to a local member, using the token in its data directory. Immutable. */
 public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
-    /** Enough for a member with many keys and a slow disk. */
+    /** Long enough to snapshot many keys on a slow disk. */
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(2);
 
     static MemberAdmin of(MemberLayout member) {
@@ -94,7 +94,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         });
     }
 
-    /** Injects a fault that clients feel, and describes the result. */
+    /** Injects a client-facing fault, and describes the result. */
     String inject(ClientFault fault, Duration duration) throws ClusterException, InterruptedException {
         return call("cannot inject " + fault.kind(), admin -> admin.inject(fault, duration))
                 .orElse(describe(fault, duration));

@@ -32,7 +32,9 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class MemberChanges {
 
-    /** Enough for a cold JVM to start and fetch a snapshot on a slow, busy machine. It usually takes seconds. */
+    /**
+     * Long enough for a member to start and fetch a snapshot on a slow, busy machine. Joining usually takes seconds.
+     */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
 
     /** A member detects its removal within a second, unless it is partitioned. */

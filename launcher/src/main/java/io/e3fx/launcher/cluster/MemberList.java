@@ -24,8 +24,8 @@ import java.util.Optional;
 record MemberList(List<MemberLayout> serving) {
 
     /**
-     * How long a change is retried. etcd accepts changes only after the members have been connected for 5 s; this
-     * allows twice that time, plus the time for one request.
+     * How long a change is retried. etcd accepts changes only after the members have been connected for 5 s; the rest
+     * allows for a reconnect and for slow requests.
      */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 

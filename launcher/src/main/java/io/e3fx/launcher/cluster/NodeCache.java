@@ -60,7 +60,10 @@ public final class NodeCache {
     private static final Duration END_DEADLINE = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    /** Enough to load all classes that reads and writes need, including those used only by repeated requests. */
+    /**
+     * How often the training requests are repeated: enough to load all classes that reads and writes need, including
+     * those used only by repeated requests.
+     */
     private static final int ROUNDS = 20;
 
     /**
@@ -221,7 +224,7 @@ public final class NodeCache {
                 write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
                 client.exists(TreePath.of("/training"));
             }
-            // The first requests of the app and of ps.
+            // Also train the requests that the app and 'e3fx ps' send first.
             client.members();
             client.stats();
             client.keys().findInTree(TreePath.ROOT);

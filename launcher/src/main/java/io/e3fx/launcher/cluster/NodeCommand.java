@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.files.ClusterFiles;
-import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
@@ -29,7 +28,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     /** Keeps the node running after its standard input closes, as long as the given file exists. */
     private static final String STAY_FILE = "--stay-file";
 
-    /** Required by {@link ClusterCommand.Isolate} and {@link ClusterCommand.Slow}. A manually started member does not need it. */
+    /** Enables the member's fault injection API. Omitted from the command line for a manual start. */
     private static final String FAULT_INJECTION = "--fault-injection";
 
     /** Variables that members must not inherit: JVM options, jpackage's launcher state and systemd's notify socket. */
@@ -73,8 +72,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
                 cluster.initialCluster(member),
                 "--initial-cluster-state",
                 state(member)));
-        // These defaults depend on each other, so a user's flag replaces its whole group and means what it does in
-        // etcd.
+        // If the user sets one timing or compaction flag, omit our defaults for the related flags too, so that the
+        // user's flag behaves as it does in etcd.
         List<String> given =
                 cluster.settings().memberFlags().stream().map(ExtraFlags::name).toList();
         if (!given.contains("heartbeat-interval") && !given.contains("election-timeout")) {
@@ -110,7 +109,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
         // Always limit the heap: by default the JVM may take a quarter of the machine's or container's memory.
         String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
-        // G1 allocates whole regions to any value larger than half a region, which could waste half of the heap.
+        // Use larger regions if the heap allows: G1 allocates whole regions to any object larger than half a region,
+        // which could waste half of the heap.
         boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);
         return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }

@@ -53,7 +53,7 @@ final class NodeProcess {
     private volatile boolean listening;
 
     /**
-     * A managed process.
+     * A member's operating system process.
      *
      * @param child present if this JVM started the process, and empty if it was adopted
      */
@@ -189,7 +189,7 @@ final class NodeProcess {
         try {
             log.rotateIfLarge();
         } catch (IOException _) {
-            // The disk is full; the next call tries again.
+            // The disk may be full; the next call tries again.
         }
     }
 
@@ -355,7 +355,8 @@ final class NodeProcess {
     }
 
     private boolean responds() throws EtcdException, InterruptedException {
-        // A refused connection costs much less than a failed request, and the starting members need the CPU.
+        // Try a plain connection first. Its failure costs much less CPU than a failed HTTP request, and the starting
+        // members need the CPU.
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(
@@ -368,7 +369,7 @@ final class NodeProcess {
         return true;
     }
 
-    /** A starting member delays its response to this request until it has caught up with the leader. */
+    /** Requests the member list, which a starting member returns only after it has caught up with the leader. */
     private void awaitCaughtUp() throws InterruptedException {
         try {
             health.members();

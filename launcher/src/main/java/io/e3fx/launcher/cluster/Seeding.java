@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Fills a new cluster. A marker file keeps a cluster that has only some of its keys from being opened again. */
+/**
+ * Imports a seed file into a new cluster. A marker file prevents a partially seeded cluster from being opened again.
+ */
 final class Seeding {
 
     private Seeding() {}
 
-    /** Call this before the new cluster is recorded. */
+    /** Writes the marker if the spec has a seed. Call this before saving the new cluster's record. */
     static void begin(ClusterFiles files, ClusterSpec spec) throws IOException {
         Files.deleteIfExists(files.seedingMarker());
         if (spec.seed().isPresent()) {

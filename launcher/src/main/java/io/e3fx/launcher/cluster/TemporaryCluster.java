@@ -52,7 +52,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             opened.awaitReady(START_TIMEOUT);
         } catch (ClusterException e) {
-            // Let requireReady throw instead if it can: the message of e refers to logs that are about to be deleted.
+            // Prefer the error from requireReady, because this exception refers to logs that are about to be deleted.
             requireReady(opened);
             throw e;
         }

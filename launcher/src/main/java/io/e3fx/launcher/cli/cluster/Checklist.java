@@ -72,7 +72,7 @@ final class Checklist {
 
     List<String> lines(AnsiColours colours) {
         List<String> lines = new ArrayList<>();
-        notes.forEach(onEvent -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + onEvent));
+        notes.forEach(note -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + note));
         items.values().forEach(item -> lines.add(line(item, colours)));
         lines.add(line(leader, colours));
         return lines;

@@ -73,7 +73,10 @@ final class ClusterOptions {
         return !memberFlags.isEmpty();
     }
 
-    /** Returns the spec with the changed and validated member flags, and prints the warnings about them. */
+    /**
+     * Applies the added and removed member flags to the stored flags, and returns the spec with the result. Validates
+     * the flags and prints any warnings.
+     */
     ClusterSpec withMemberFlags(ClusterSpec spec, CommandContext context, List<String> stored, List<String> removed)
             throws CommandFailure, InterruptedException {
         try {
@@ -85,7 +88,7 @@ final class ClusterOptions {
         }
     }
 
-    /** Reads the seed file, if any. Call this before creating or deleting anything. */
+    /** Reads the seed file, if any. Call this first, so that an invalid file leaves the cluster untouched. */
     Optional<SpooledFile> readSeed(Consumer<String> warn) throws ClusterException {
         if (seed.isEmpty()) {
             if (!seedPrefix.isEmpty()) {
@@ -110,7 +113,7 @@ final class ClusterOptions {
         return memory;
     }
 
-    /** Returns the spec with these options. */
+    /** Returns the spec with {@code --memory}, {@code --tls} and {@code --auth} applied. */
     ClusterSpec applyTo(ClusterSpec spec) {
         return spec.withMemory(memory).withSecurity(new Security(tls, auth));
     }

@@ -51,7 +51,9 @@ public final class EnvCommand implements Callable<Integer> {
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
 
-    /** Lists the TLS and login variables that were exported, so that they can be told from the user's own. */
+    /**
+     * The variable that lists the TLS and login variables exported by e3fx, to distinguish them from the user's own.
+     */
     private static final String EXPORTED = "E3FX_EXPORTED";
 
     private enum Shell {
@@ -103,13 +105,14 @@ public final class EnvCommand implements Callable<Integer> {
             throw CommandFailure.notRunning(known);
         }
         if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
-            // There is no owner to do it.
+            // A detached cluster has no owner process that would renew its certificates.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
         Security security = status.layout().settings().security();
         stale(context.environment(), security)
                 .forEach(name -> context.console().out().println(unset(language, name)));
-        // A v3 etcdctl prints v2's variables in warnings, including the password.
+        // Default to v3 with TLS or auth: a v3 etcdctl warns about v2 variables and prints their values, including the
+        // password.
         variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
                 .forEach((name, value) -> context.console().out().println(set(language, name, value)));
         return ExitCode.OK;
@@ -123,7 +126,7 @@ public final class EnvCommand implements Callable<Integer> {
         values.put(
                 VARIABLES.get(2),
                 layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
-        // etcdctl 3.6 has only v3, whatever ETCDCTL_API says.
+        // Always export the v3 variables, because etcdctl 3.6 ignores ETCDCTL_API and uses v3.
         Map<String, String> access = new LinkedHashMap<>(layout.access().variables(3));
         access.putAll(layout.access().variables(api));
         if (!access.isEmpty()) {
@@ -133,7 +136,10 @@ public final class EnvCommand implements Callable<Integer> {
         return values;
     }
 
-    /** Returns the variables to unset first: those of another local cluster, and a password that would override root's. */
+    /**
+     * Returns the variables to unset before switching clusters: the TLS and login variables that e3fx exported earlier
+     * and, if the next cluster has auth, {@code ETCDCTL_PASSWORD}, which would override the root password.
+     */
     static Stream<String> stale(Map<String, String> environment, Security next) {
         Stream<String> exported = Arrays.stream(
                         environment.getOrDefault(EXPORTED, "").split(","))

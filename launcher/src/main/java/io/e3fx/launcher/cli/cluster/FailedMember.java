@@ -16,7 +16,7 @@ final class FailedMember {
     private FailedMember() {}
 
     /**
-     * Returns the failure, the path of the log and, if other members are running, the recovery commands.
+     * Returns the failure, the path of the log and, if any member is running, the recovery commands.
      *
      * @param message the description of the failure
      */

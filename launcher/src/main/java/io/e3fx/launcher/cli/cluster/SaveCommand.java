@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SaveCommand implements Callable<Integer> {
 
-    /** How long to wait for the remaining members once a majority is ready. */
+    /** How long to wait for the remaining members once the first member is ready. */
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
 
     private final CommandContext context;

@@ -63,7 +63,7 @@ import picocli.CommandLine.Spec;
         })
 public final class UpCommand implements Callable<Integer> {
 
-    /** Startup usually takes seconds, but one member may still be replaying a long log when the others are ready. */
+    /** How long to wait for the remaining members once the first is ready. They may be replaying a long log. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
@@ -180,7 +180,7 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** The settings of a running, detached cluster, if the spec may change them. */
+    /** Returns the current settings if the cluster is running detached and the spec sets its memory or member flags. */
     private static Optional<ClusterSettings> runningSettings(KnownCluster known, ClusterSpec wanted)
             throws ClusterException {
         if ((wanted.memory().isEmpty() && wanted.memberFlags().isEmpty()) || !known.exists()) {
@@ -197,7 +197,8 @@ public final class UpCommand implements Callable<Integer> {
         if (from.isPresent() && options.memory().isEmpty()) {
             opened.layout().settings().memory().ifPresent(report::memorySelected);
         }
-        // The user may have disabled auth or changed root's password since the cluster was created.
+        // With --auth, repeat the auth setup of an existing cluster, because the user may have disabled auth or changed
+        // the root password.
         boolean restoresAuth =
                 options.auth() && !new ClusterSecrets(opened.layout().access()).isAuthPending();
         opened.start();
@@ -223,7 +224,7 @@ public final class UpCommand implements Callable<Integer> {
         try {
             report.storage(known.storage(known.readStatus()));
         } catch (ClusterException _) {
-            // Skip the report: failing over a corrupt cluster.json would stop the running members.
+            // cluster.json is unreadable. Skip the report, because throwing would stop the running members.
         }
     }
 

@@ -225,7 +225,7 @@ public final class UpReport implements ClusterListener {
                 .forEach(this::printWithTime);
     }
 
-    /** Warns that running members keep their current heap size until they are restarted. */
+    /** Warns that running members keep their current heap size and flags until they are restarted. */
     void settingsPending(String cluster, ClusterSettings before, ClusterSettings after) {
         String restart = ": restart them with '" + ClusterName.commandLine("down", cluster) + "' and '"
                 + ClusterName.commandLine("up", cluster) + "'.";
@@ -282,10 +282,7 @@ public final class UpReport implements ClusterListener {
                 + ClusterName.commandLine("down", name) + "'.";
     }
 
-    /**
-     * Returns example commands: a v3 write, followed by a v2 write, read and member listing that each use a different
-     * member.
-     */
+    /** Returns example commands: v3 writes with etcdctl and curl, then v2 requests that each use a different member. */
     public static List<String> examples(List<Endpoint> endpoints) {
         String first = endpoints.getFirst().toString();
         String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
@@ -297,7 +294,7 @@ public final class UpReport implements ClusterListener {
                 "  curl -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
     }
 
-    /** Returns example commands for a protected cluster. None contains the password. */
+    /** Returns example commands for a cluster with TLS or auth. No command contains the password. */
     private static List<String> examples(Endpoint member, LocalAccess access) {
         String env =
                 ClusterName.commandLine("env", String.valueOf(access.folder().getFileName()));
@@ -308,7 +305,7 @@ public final class UpReport implements ClusterListener {
                 "  eval \"$(" + env + " --api 3)\"",
                 "  etcdctl put foo \"Hello foo\"",
                 curl + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
-                // The v3 gateway would need a second request, for a token.
+                // With auth, omit the v3 curl example, which would need a second request to get a token.
                 access.security().auth() ? "The password of root is in " + access.passwordFile() : curl + v3Put());
     }
 

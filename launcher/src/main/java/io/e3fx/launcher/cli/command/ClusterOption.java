@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli.command;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The {@code --cluster} option, for commands whose positional arguments are member names. */
+/** The {@code --cluster} option, for commands whose positional arguments are not cluster names. */
 public final class ClusterOption {
 
     @Option(

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.command;
 
-/** The exit statuses of all commands except {@code ctl}, which uses those of etcdctl. */
+/** The exit statuses of all commands except {@code ctl} and {@code etcdctl}, which use etcdctl's statuses. */
 public final class ExitCode {
     public static final int OK = 0;
     public static final int FAILED = 1;

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a command clean up after Ctrl+C. While an instance is open, Ctrl+C interrupts the thread that created it, and
- * the JVM delays its exit until the instance is closed.
+ * the JVM delays its exit until the instance is closed, for at most 30 seconds.
  */
 public final class Interruption implements AutoCloseable {
     private static final int MAX_SECONDS = 30;

@@ -49,7 +49,10 @@ public final class LoginOptions {
         return clientOptions(timeout, Optional.empty());
     }
 
-    /** The certificates and password of a local cluster override the variables, which may be those of another one. */
+    /**
+     * Builds the client options. A local cluster's own certificates and password take precedence over the
+     * {@code ETCDCTL_*} variables, which may belong to another cluster.
+     */
     ClientOptions clientOptions(Duration timeout, Optional<LocalAccess> local) throws IOException {
         ClientLimits limits = ClientLimits.defaults();
         ClientOptions options =

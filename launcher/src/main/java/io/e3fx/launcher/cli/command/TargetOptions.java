@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of the commands that read or write the v3 keys of a local or any other cluster. */
+/** The options that select a local or remote cluster, for commands that read or write v3 keys. */
 public final class TargetOptions {
 
     private final CommandContext context;

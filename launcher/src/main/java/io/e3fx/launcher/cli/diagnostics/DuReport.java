@@ -48,7 +48,7 @@ record DuReport(Usage usage, int depth, int top) {
         return lines;
     }
 
-    /** Lists a prefix and its descendants. Keys directly under a prefix are summed up in its "(other)" line. */
+    /** Lists a prefix and its descendants. Keys directly under a prefix are totalled in its "(other)" line. */
     private Stream<Line> prefixes(UsageNode prefix, int level) {
         List<UsageNode> listed = prefix.children().stream()
                 .filter(child -> level < depth && child.kind() == UsageNode.Kind.PREFIX)

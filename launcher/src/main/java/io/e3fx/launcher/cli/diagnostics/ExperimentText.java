@@ -54,7 +54,7 @@ final class ExperimentText {
                 member + " was elected in term " + term + " after " + time(after);
             case Observation.NoLeader() -> "There is no leader";
             case Observation.Request(var member, var operation, var isServed, var took) ->
-                "A " + constant(operation).replace('-', ' ') + " on " + member
+                "A " + operation.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on " + member
                         + (isServed ? " succeeded in " : " did not succeed within ") + time(took);
             case Observation.ReadsSkipped() -> "Reads were not measured, because auth is enabled";
             case Observation.Writes(var acknowledged, var failed, var longestWait) ->
@@ -98,11 +98,6 @@ final class ExperimentText {
             case LEARNERS -> "a member cannot rejoin while the cluster has a learner; remove the learner first";
             case NOT_REPLICATED -> "not all data is on the disk of " + subjects + " yet; try again with less load";
         };
-    }
-
-    /** Formats an enum constant in kebab case, such as {@code serializable-read}. */
-    static String constant(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static String time(Duration time) {

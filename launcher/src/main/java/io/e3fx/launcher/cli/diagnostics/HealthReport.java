@@ -30,12 +30,12 @@ import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rows of {@code doctor --endpoints}: the findings, then the readings of each member. */
+/** The rows of {@code doctor --endpoints}: the findings, then the metrics of each member. */
 record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
 
-    /** Replaces the texts that refer to the app. */
+    /** The command line's own texts. They override the texts in {@link #FINDINGS} that refer to the app. */
     private static final ResourceBundle OWN = ResourceBundle.getBundle("io.e3fx.launcher.health.doctor", Locale.ROOT);
 
     List<MachineFinding> examine(List<Endpoint> members, Duration window, boolean checksConsistency)

@@ -1,4 +1,4 @@
-/** The commands that measure a cluster or check this machine. */
+/** The commands that diagnose a cluster or this machine: bench, doctor, du and experiment. */
 @NullMarked
 package io.e3fx.launcher.cli.diagnostics;
 

@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 final class ComposeFile {
 
-    /** The jars need this Java or a newer one. */
+    /** The member's jars require Java 25 or later. */
     private static final String IMAGE = "eclipse-temurin:25-jre";
 
     private ComposeFile() {}

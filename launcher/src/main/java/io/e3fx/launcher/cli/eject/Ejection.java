@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRuntime runtime, Optional<String> owner) {
 
-    /** The tool that reads the file. */
+    /** The format of the generated file. */
     public enum Format {
         SH,
         POWERSHELL,

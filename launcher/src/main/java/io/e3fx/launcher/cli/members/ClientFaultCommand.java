@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code e3fx fault KIND [MEMBER]}. */
+/** {@code e3fx fault KIND [MEMBER]}: injects a fault into client requests, watches or leases. */
 @Command(
         name = "fault",
         description = {
@@ -46,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
             "  e3fx fault expire-leases --yes"
         })
 public final class ClientFaultCommand extends FaultCommands.Timed {
-    /** Keeps the encoded command within the line that the cluster's owner accepts. */
+    /** Keeps the URL-encoded command below the maximum line length of {@code OwnerPort}. */
     private static final int MAX_PREFIX_BYTES = 256;
 
     @Parameters(index = "0", paramLabel = "KIND", converter = KindName.class, description = "One of the faults below.")
@@ -102,7 +102,7 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
         if (!lease.map(ClientFault::isLeaseId).orElse(true)) {
             throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal lease ID");
         }
-        // An unset shell variable would otherwise expire all leases.
+        // An empty prefix, as from an unset shell variable, would affect all keys and leases.
         if (prefix.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--prefix")) {
             throw new ParameterException(spec.commandLine(), "--prefix must not be empty");
         }

@@ -78,7 +78,6 @@ public final class FaultCommands {
         }
     }
 
-    /** {@code e3fx isolate MEMBER}. */
     @Command(
             name = "isolate",
             description = {
@@ -98,7 +97,6 @@ public final class FaultCommands {
         }
     }
 
-    /** {@code e3fx slow MEMBER}. */
     @Command(
             name = "slow",
             description = {
@@ -126,7 +124,6 @@ public final class FaultCommands {
         }
     }
 
-    /** {@code e3fx heal [MEMBER]}. */
     @Command(
             name = "heal",
             description = {

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx start|stop|kill|pause|resume MEMBER…}: sends a command to the cluster's owner process. */
+/** {@code e3fx start|stop|kill|pause|resume MEMBER…}: controls the processes of members. */
 public final class LifecycleCommand extends MemberCommand {
 
     public enum Kind {

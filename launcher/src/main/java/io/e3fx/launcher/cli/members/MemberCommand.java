@@ -50,7 +50,7 @@ abstract class MemberCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Sends the request to the cluster's owner, and prints the result. */
+    /** Executes the command with {@link KnownCluster#execute}, and prints the result. */
     final void send(KnownCluster known, ClusterCommand command) throws ClusterException, InterruptedException {
         context.console().out().println(known.execute(command, NodeRuntime.find()));
     }

@@ -49,7 +49,6 @@ public final class MembershipCommands {
         }
     }
 
-    /** {@code e3fx add}. */
     @Command(
             name = "add",
             description = {
@@ -82,7 +81,6 @@ public final class MembershipCommands {
         }
     }
 
-    /** {@code e3fx remove MEMBER}. */
     @Command(
             name = "remove",
             description = {
@@ -97,7 +95,6 @@ public final class MembershipCommands {
         }
     }
 
-    /** {@code e3fx wipe MEMBER}. */
     @Command(
             name = "wipe",
             description = {

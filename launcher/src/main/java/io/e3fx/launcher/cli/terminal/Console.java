@@ -104,7 +104,8 @@ public final class Console {
             }
             return new String(password);
         }
-        // If standard input is a terminal but the output is redirected, Java provides no Console.
+        // Java provides no Console if the output is redirected. Standard input may still be a terminal, so disable its
+        // echo with stty.
         try (TerminalEcho echo = ofProcess ? TerminalEcho.off() : TerminalEcho.unchanged()) {
             PrintStream shown = echo.isOff() ? err : out;
             shown.print(prompt);

@@ -30,7 +30,11 @@ public final class ProcessArguments {
         }
     }
 
-    /** Decodes the last arguments of {@code commandLine} as UTF-8. It is NUL-separated and has one char per byte. */
+    /**
+     * Returns as many trailing words of the command line as there are arguments, decoded as UTF-8.
+     *
+     * @param commandLine NUL-terminated words, with one char per byte
+     */
     static List<String> last(String commandLine, List<String> arguments) {
         List<String> all = Arrays.asList(commandLine.split("\0", -1));
         int end = all.size() - 1;

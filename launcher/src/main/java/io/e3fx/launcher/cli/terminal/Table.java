@@ -36,7 +36,7 @@ public final class Table {
         rows.add(List.copyOf(cells));
     }
 
-    /** The headings, a rule, and the rows. */
+    /** Returns the heading line, a line of dashes, and one line per row. */
     public List<String> lines(AnsiColours colours) {
         List<Integer> widths = new ArrayList<>();
         for (int column = 0; column < headings.size(); column++) {

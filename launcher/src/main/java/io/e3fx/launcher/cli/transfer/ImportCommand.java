@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx import}: validates a file, plans all of it, and only then writes. */
+/** {@code e3fx import}: imports keys from a file. Validates and plans the whole import before the first write. */
 @Command(
         name = "import",
         description = {

@@ -27,12 +27,12 @@ public final class MachineCheck {
 
     private static final int WANTED_JAVA = 25;
 
-    /** Enough for three members and the app, with a few hundred watch connections. */
+    /** An open file limit that suffices for three members and the app, with a few hundred watch connections. */
     private static final long ENOUGH_FILES = 1024;
 
     private static final long FEW_FILES = 256;
 
-    /** Enough for a Raft log and snapshots. A member exits when the disk is full. */
+    /** Enough free space for a Raft log and snapshots. A member exits when the disk is full. */
     private static final long ENOUGH_BYTES = 1L << 30;
 
     private static final long FEW_BYTES = 128L << 20;

@@ -90,7 +90,7 @@ public final class ClusterFiles {
         return Files.exists(state) || Files.exists(copy);
     }
 
-    /** Returns what outlives the data: both copies of the cluster record, and the secrets. */
+    /** Returns the files that are kept when the data is deleted: both copies of the cluster record, and the secrets. */
     public Set<Path> configuration() {
         return Set.of(state, copy, folder.resolve(LocalAccess.SECRETS));
     }

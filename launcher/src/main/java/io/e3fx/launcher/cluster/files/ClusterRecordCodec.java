@@ -22,7 +22,10 @@ final class ClusterRecordCodec {
 
     private static final int PLAIN_FORMAT = 1;
 
-    /** Adds TLS, auth and member flags. An older release must reject such a cluster, not start it without them. */
+    /**
+     * The format version of clusters with TLS, auth or member flags. It makes an older release reject the cluster
+     * instead of starting it without those settings.
+     */
     private static final int FORMAT = 2;
 
     private ClusterRecordCodec() {}

@@ -22,18 +22,23 @@ import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Creates and renews the files that {@link LocalAccess} names. Immutable. */
+/**
+ * Creates and renews a local cluster's certificates and root password, at the paths in {@link LocalAccess}. Immutable.
+ */
 public record ClusterSecrets(LocalAccess access) {
     private static final Purpose LOOPBACK = new Purpose.Server(List.of("localhost", "127.0.0.1", "::1"));
     private static final int PASSWORD_BYTES = 16;
 
-    /** Members reload their certificates, and macOS rejects a server's that is valid for more than 825 days. */
+    /**
+     * The lifetime of member certificates. macOS rejects server certificates that are valid for more than 825 days.
+     * Running members reload a renewed certificate.
+     */
     private static final int MEMBER_YEARS = 2;
 
-    /** A running client does not reload its certificate or the CA's. */
+    /** The lifetime of the client and CA certificates. It is long, because running clients do not reload them. */
     private static final int CLIENT_YEARS = 10;
 
-    /** Creates what is missing, and renews the certificates. Only the cluster's owner may call this. */
+    /** Creates any missing secrets, and renews the certificates. Only the cluster's owner may call this. */
     public void prepare(Instant now) throws IOException {
         renew(now);
         if (!access.security().auth()) {
@@ -54,7 +59,7 @@ public record ClusterSecrets(LocalAccess access) {
         }
     }
 
-    /** Whether the cluster must have auth, but has not confirmed that it is enabled with the stored password. */
+    /** Returns whether the cluster is configured with auth, but auth has yet to be enabled with the stored password. */
     public boolean isAuthPending() {
         return access.security().auth() && !Files.exists(authMarker());
     }
@@ -87,7 +92,7 @@ public record ClusterSecrets(LocalAccess access) {
     private void renew(String name, KeyPair keys, Purpose purpose, CertificateIssuer ca, Instant now)
             throws IOException, GeneralSecurityException {
         if (!isCurrent(name, ca.keys().getPublic(), now)) {
-            // The clock of a container or virtual machine may be behind.
+            // Backdate the certificate, because the clock of a container or virtual machine may be behind.
             OffsetDateTime start = now.atOffset(ZoneOffset.UTC).minusDays(1);
             int years = purpose instanceof Purpose.Server ? MEMBER_YEARS : CLIENT_YEARS;
             Pem.writeCertificate(
@@ -108,7 +113,10 @@ public record ClusterSecrets(LocalAccess access) {
         }
     }
 
-    /** Creates keys only if a file is missing: a read error must not replace the CA that clients trust. */
+    /**
+     * Loads a key pair, or creates it if one of its files is missing. A read error is thrown instead, so that it cannot
+     * replace the CA that clients trust.
+     */
     private KeyPair keys(String name) throws IOException, GeneralSecurityException {
         if (!Files.notExists(access.certificate(name)) && !Files.notExists(access.key(name))) {
             return new KeyPair(Pem.publicKey(access.certificate(name)), Pem.privateKey(access.key(name)));

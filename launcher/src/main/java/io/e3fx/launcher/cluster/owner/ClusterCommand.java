@@ -57,7 +57,7 @@ public sealed interface ClusterCommand {
     /** Temporarily delays all traffic between a member and its peers. */
     record Slow(String member, Duration by, Duration duration) implements ClusterCommand {}
 
-    /** Injects a fault that clients feel into one member, or into all running members if none is given. */
+    /** Injects a client-facing fault into one member, or into all running members if none is given. */
     record Inject(Optional<String> member, ClientFault fault, Duration duration) implements ClusterCommand {}
 
     /** Clears the injected faults of one member, or of all members if none is given. */

@@ -39,7 +39,7 @@ public final class OwnerPort implements AutoCloseable {
     /** How long closing waits for commands in progress before abandoning them. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Longer than any valid command. */
+    /** The maximum length of a request line, which exceeds that of any valid command. */
     private static final int MAX_LINE_CHARACTERS = 1024;
 
     /** The maximum number of concurrent commands. Further connections are closed. */

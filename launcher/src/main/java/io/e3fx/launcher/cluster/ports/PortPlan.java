@@ -81,7 +81,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         Planner planner = new Planner(probe, otherPorts, cluster);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>(stored);
         for (String member : starting) {
-            MemberPorts current = ports(stored, member);
+            MemberPorts current = portsOf(stored, member);
             if (!probe.isFree(current.peerPort())) {
                 continue; // The member cannot start without its peer port; PeerPort reports that.
             }
@@ -92,10 +92,6 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             ports.put(member, new MemberPorts(clientPort, current.peerPort()));
         }
         return planner.plan(ports);
-    }
-
-    private static MemberPorts ports(Map<String, MemberPorts> stored, String member) {
-        return Optional.ofNullable(stored.get(member)).orElseThrow();
     }
 
     /**
@@ -124,7 +120,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
     /** Whether a port of these members is busy. */
     public static boolean isAnyBusy(Map<String, MemberPorts> ports, Collection<String> members, PortProbe probe) {
         return members.stream()
-                .map(member -> ports(ports, member))
+                .map(member -> portsOf(ports, member))
                 .anyMatch(p -> !probe.isFree(p.clientPort()) || !probe.isFree(p.peerPort()));
     }
 

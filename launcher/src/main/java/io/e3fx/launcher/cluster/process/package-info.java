@@ -1,4 +1,4 @@
-/** Starts, identifies and signals operating system processes. */
+/** Identifies, detaches and signals the operating system processes of members. */
 @NullMarked
 package io.e3fx.launcher.cluster.process;
 

@@ -67,7 +67,7 @@ public sealed interface ClusterEvent {
     /** All traffic between a member and its peers is delayed until the fault expires or is healed. */
     record Slowed(String member, Duration by, Duration duration) implements ClusterEvent {}
 
-    /** A fault that clients feel was injected. */
+    /** A client-facing fault was injected. */
     record Injected(String member, String description) implements ClusterEvent {}
 
     /** A member's injected faults were cleared. */
@@ -95,7 +95,6 @@ public sealed interface ClusterEvent {
     /**
      * A member's process exited unexpectedly, was killed by {@code ClusterCommand.Kill}, or could not be started.
      *
-     * @param member the member's name
      * @param exitCode the exit status; absent if another owner started the process
      * @param lastLogLines the last lines of the process's output
      */

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param token distinguishes the cluster from others on the same ports, including earlier clusters in the same
  *     directory; empty for clusters of older versions, which use the node's default
  * @param hostWhitelist the comma-separated host names accepted in requests; empty for the node's default
- * @param memory empty for the default of {@code NodeRuntime}
+ * @param memory the maximum heap of each member; empty for the default
  * @param memberFlags the user's additional flags for every member
  */
 public record ClusterSettings(

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
  * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
  * @param memory the heap size of each member; also applies to an existing cluster
  * @param from the snapshot to restore into a new cluster, which otherwise starts empty
- * @param security the protection of a new cluster; an existing cluster must already have it
+ * @param security whether a new cluster uses TLS and auth; an existing cluster must already use what is requested
  * @param memberFlags additional flags for every member; they replace those of an existing cluster
- * @param seed the keys to import into a new cluster before it is ready; the cluster then closes them
+ * @param seed the keys to import into a new cluster before it is ready; the file is closed after the import
  */
 public record ClusterSpec(
         OptionalInt members,

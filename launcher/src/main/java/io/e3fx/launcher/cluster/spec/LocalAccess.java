@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a client needs to reach a local cluster at its {@link ClusterLayout#endpoints}. Immutable.
+ * The certificates and credentials that a client needs to connect to a local cluster. Immutable.
  *
  * @param folder the cluster's directory
  */
@@ -83,7 +83,7 @@ public record LocalAccess(Path folder, Security security) {
         return values;
     }
 
-    /** Extends short timeouts by the first TLS handshake of a JVM, which can take seconds on a busy machine. */
+    /** Adds time for a JVM's first TLS handshake, which can take seconds on a busy machine. No effect without TLS. */
     public ClientLimits withHandshake(ClientLimits limits) {
         return security.tls()
                 ? limits.withTimeouts(
@@ -104,13 +104,16 @@ public record LocalAccess(Path folder, Security security) {
         return options.stream().map(Object::toString).toList();
     }
 
-    /** Returns the options of a client that may do everything. */
+    /** Returns client options with the cluster's certificates and root credentials, if it has them. */
     public ClientOptions options() throws IOException {
         ClientOptions guest = guestOptions();
         return credentials().map(guest::withCredentials).orElse(guest);
     }
 
-    /** Returns the options for health checks and admin requests, which need no login and so no quorum. */
+    /**
+     * Returns client options without credentials, for health checks and admin requests. These requests must work
+     * without a quorum, which logging in would need.
+     */
     public ClientOptions guestOptions() throws IOException {
         ClientOptions plain = ClientOptions.defaults();
         return security.tls() ? plain.withTls(tlsFiles().context()) : plain;

@@ -6,7 +6,7 @@ public final class NotRunningException extends ClusterException {
     private static final long serialVersionUID = 1L;
 
     public NotRunningException(String cluster) {
-        super("cluster '" + cluster + "' is not running: start it with 'e3fx up"
-                + (cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster) + "'");
+        super("cluster '" + cluster + "' is not running: start it with '" + ClusterName.commandLine("up", cluster)
+                + "'");
     }
 }

@@ -64,7 +64,7 @@ public final class CtlV3 {
     private final CommandLine line;
     private Optional<Function<V3Arguments, V3Connection>> connection = Optional.empty();
 
-    /** Only the commands whose name passes {@code isCalled} get their options, which take time to build. */
+    /** Builds the parser. To start faster, it adds options only to commands whose name matches {@code isCalled}. */
     private CtlV3(String commandName, Console console, Map<String, String> environment, Predicate<String> isCalled) {
         this.commandName = commandName;
         this.console = console;

@@ -28,8 +28,8 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
      * A valid command, with its first request.
      *
      * @param name such as {@code lease revoke}
-     * @param endpoints as the command names them; empty if it does not
-     * @param hasLogin whether it names a user or certificates
+     * @param endpoints the endpoints from the command's flags or environment; empty if there are none
+     * @param hasLogin whether the command specifies a user or certificates
      */
     public record Planned(
             String name,
@@ -42,7 +42,7 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
             boolean hasUnreadInput)
             implements Preview {}
 
-    /** Runs the command up to its first request. Does not block. */
+    /** Runs the command up to its first request, which is not sent. Does not block. */
     public Preview preview() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayInputStream in = in();
@@ -53,7 +53,9 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
                 : planned.getFirst();
     }
 
-    /** Returns the exit status. A watch runs until the thread is interrupted or the output fails. */
+    /**
+     * Runs the command and returns its exit status. A watch runs until the thread is interrupted or the output fails.
+     */
     public int run(V3Connection connection, OutputStream out) {
         return run(_ -> connection, in(), out);
     }

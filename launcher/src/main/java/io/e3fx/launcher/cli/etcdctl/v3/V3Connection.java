@@ -10,10 +10,10 @@ import java.util.Optional;
 /** The connection of an {@link EmbeddedCommand}, which replaces the command's own connection flags. */
 public interface V3Connection {
 
-    /** The configured endpoints, or one for each member. */
+    /** Returns one endpoint per member if {@code isCluster} is set, and otherwise the configured endpoints. */
     List<String> endpoints(boolean isCluster);
 
-    /** Calls one of the {@link #endpoints}, or any member if none is given. */
+    /** Sends a request to one of the {@link #endpoints}, or to any member if {@code endpoint} is empty. */
     <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
             throws EtcdException, InterruptedException;
 

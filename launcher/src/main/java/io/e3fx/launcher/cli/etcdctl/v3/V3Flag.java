@@ -44,7 +44,7 @@ enum V3Flag {
     NEW_USER_PASSWORD("PASSWORD", "", "Password for the new user"),
     NO_PASSWORD("Create a user that can authenticate only with a certificate");
 
-    /** The flags of every command. */
+    /** The flags that every command accepts. */
     static final Set<V3Flag> GLOBAL = EnumSet.range(ENDPOINTS, PASSWORD);
 
     private final String label;

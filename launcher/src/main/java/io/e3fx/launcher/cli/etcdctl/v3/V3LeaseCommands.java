@@ -149,7 +149,10 @@ final class V3LeaseCommands {
         }
     }
 
-    /** Renews the lease at intervals of a third of its TTL, until it expires or is revoked. */
+    /**
+     * Renews the lease at intervals of a third of its TTL, until it expires or is revoked. With {@code --once}, renews
+     * it a single time.
+     */
     static void keepAlive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
         boolean isOnce = session.arguments().is(V3Flag.ONCE);

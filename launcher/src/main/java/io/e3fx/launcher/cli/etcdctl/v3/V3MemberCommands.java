@@ -172,7 +172,7 @@ final class V3MemberCommands {
         return Long.toHexString(id);
     }
 
-    /** The given endpoints, or the client URLs of all members. */
+    /** Returns the client URLs of all members with {@code --cluster}, and otherwise the configured endpoints. */
     static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         if (session.embedding().isPresent()) {
             return session.embedding().get().endpoints(session.arguments().is(V3Flag.CLUSTER));

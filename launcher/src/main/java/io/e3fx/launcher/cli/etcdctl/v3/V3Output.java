@@ -106,7 +106,9 @@ final class V3Output {
         line(JsonStyle.GO.write(objects));
     }
 
-    /** Prints a response that only acknowledges success. The simple format prints the given text instead. */
+    /**
+     * Prints a response as {@code messageText} in the simple format, as its header in the fields format, or as JSON.
+     */
     void done(Message response, String messageText) throws V3CommandException {
         switch (format) {
             case SIMPLE -> line(messageText);
@@ -148,20 +150,19 @@ final class V3Output {
         }
         String rule = widths.stream().map(width -> "-".repeat(width + 2)).collect(Collectors.joining("+", "+", "+"));
         line(rule);
-        line(row(headings, widths, 2));
+        line(row(headings, widths, true));
         line(rule);
-        rows.forEach(row -> line(row(row, widths, 1)));
+        rows.forEach(row -> line(row(row, widths, false)));
         line(rule);
     }
 
-    /** Formats a table row: right-aligned if {@code part} is 1, centred and in upper case if it is 2. */
-    private static String row(List<String> texts, List<Integer> widths, int part) {
+    /** Formats a table row. Headings are centred and in upper case; other rows are right-aligned. */
+    private static String row(List<String> texts, List<Integer> widths, boolean isHeading) {
         return IntStream.range(0, texts.size())
                 .mapToObj(column -> {
-                    String text =
-                            part == 1 ? texts.get(column) : texts.get(column).toUpperCase(Locale.ROOT);
+                    String text = isHeading ? texts.get(column).toUpperCase(Locale.ROOT) : texts.get(column);
                     int missing = widths.get(column) - text.length();
-                    int before = missing / part;
+                    int before = isHeading ? missing / 2 : missing;
                     return " ".repeat(before + 1) + text + " ".repeat(missing - before + 1);
                 })
                 .collect(Collectors.joining("|", "|", "|"));

@@ -45,7 +45,7 @@ final class V3Session implements AutoCloseable {
         this.output = V3Output.of(console, arguments.text(V3Flag.WRITE_OUT));
     }
 
-    /** The connection to use instead of the one that the flags describe. */
+    /** Returns the connection of an {@link EmbeddedCommand}, which is used instead of the connection flags. */
     Optional<V3Connection> embedding() {
         return embedding;
     }
@@ -62,7 +62,7 @@ final class V3Session implements AutoCloseable {
         return output;
     }
 
-    /** Calls the first member that responds. */
+    /** Sends a request, failing over between the endpoints. */
     <A extends Message> A send(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
         return embedding.isPresent()
@@ -70,7 +70,6 @@ final class V3Session implements AutoCloseable {
                 : calls().call(method, request.build()).value();
     }
 
-    /** Calls one member. */
     <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
         return embedding.isPresent()

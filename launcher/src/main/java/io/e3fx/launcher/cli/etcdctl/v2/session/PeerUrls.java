@@ -19,7 +19,7 @@ public final class PeerUrls {
 
     private PeerUrls() {}
 
-    /** The URLs, sorted. */
+    /** Parses and validates the URLs, and returns them sorted. */
     public static List<URI> parse(List<String> texts) throws CtlException {
         List<URI> urls = new ArrayList<>();
         for (String text : texts) {

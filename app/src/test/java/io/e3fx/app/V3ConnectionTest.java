@@ -210,6 +210,15 @@ class V3ConnectionTest {
     }
 
     @Test
+    void watchOfUnreadableStartDirectoryReportsPermissionDenied() throws Exception {
+        enableAuth();
+        open(access().as(new Credentials("u", PASSWORD), Accounts.UNKNOWN).startingAt(TreePath.of("/b")))
+                .start();
+
+        assertThat(next(WatchUpdate.Stale.class).failure().reason()).isEqualTo(Reason.PERMISSION_DENIED);
+    }
+
+    @Test
     void doesNotResendRejectedPassword() throws Exception {
         Session session = openAs("wrong");
 

@@ -57,6 +57,15 @@ public final class RangeWatch implements AutoCloseable {
     public static RangeWatch open(
             V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
             throws EtcdException, InterruptedException {
+        if (ranges.isEmpty()) {
+            // Callers pass only readable ranges, so the user may read none of the watched keys.
+            throw GrpcErrors.rejected(
+                    Reason.PERMISSION_DENIED,
+                    "permission denied",
+                    subject,
+                    since - 1,
+                    calls.rotation().endpoints().getFirst());
+        }
         List<WatchRequest> requests = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder()

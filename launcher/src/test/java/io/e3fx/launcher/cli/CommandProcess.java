@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs a command in a separate process, as a user would. */
 public final class CommandProcess {
 
-    /** Allows for cold JVMs on a slow, busy machine. */
+    /** Long enough for JVMs to start on a slow, busy machine. */
     private static final int TIMEOUT_SECONDS = 120;
 
     private CommandProcess() {}

@@ -155,9 +155,7 @@ class DetachedIT {
                 .start();
     }
 
-    /**
-     * Asserts that the members serve the existing key, and that they exit when their parent processes are terminated.
-     */
+    /** Asserts that the members serve the existing key, and that terminating {@code started} stops them all. */
     private static void assertDataServed(V2Client client, List<Process> started, int children) throws Exception {
         List<ProcessHandle> members = List.of();
         try {

@@ -184,7 +184,7 @@ class DuIT {
 
     @Test
     @Order(5)
-    void reportsInvalidInputInOneLine() throws IOException {
+    void rejectsInvalidFilesAndOptions() throws IOException {
         Path text = Files.writeString(folder.resolve("notes.txt"), "hello\n".repeat(2_000));
 
         assertThat(CommandRun.of(folder, "du", text.toString()).err())

@@ -53,7 +53,7 @@ class JsonFieldsIT {
                     "/v3/maintenance/alarm",
                     "{\"action\":\"ACTIVATE\",\"alarm\":\"CORRUPT\",\"memberID\":1}");
             AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
-            slowOne(cluster.layout().members());
+            injectFaults(cluster.layout().members());
             collectShapes();
             cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd2"));
             failToStart(cluster, "etcd2");
@@ -92,8 +92,11 @@ class JsonFieldsIT {
         }
     }
 
-    /** Injects one fault for all peers, and one for a single peer, which is possible only through the admin API. */
-    private static void slowOne(List<MemberLayout> members) throws Exception {
+    /**
+     * Injects three faults into the first member: for all peers, for one peer, and for clients. Uses the admin API,
+     * because no command targets a single peer.
+     */
+    private static void injectFaults(List<MemberLayout> members) throws Exception {
         MemberLayout first = members.getFirst();
         String token = Files.readString(first.dataDirectory().resolve("member").resolve("admin-token"));
         String peer;

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
 class MemberCommandsIT {
 
-    /** The request timeout plus two election timeouts is 6 s; the rest allows for a slow, busy machine. */
+    /**
+     * How long a request to an isolated member may take to fail: 6 s for the request timeout and two election timeouts,
+     * plus a margin for a busy machine.
+     */
     private static final Duration FAILURE_DEADLINE = Duration.ofMillis(7500);
 
     @TempDir(factory = AwkwardFolder.class)
@@ -90,9 +93,9 @@ class MemberCommandsIT {
         assertThat(run("pause", "etcd3").out()).isEqualTo("etcd3 is paused\n");
         assertThat(run("ps").out()).containsPattern("etcd3 .*Paused");
         awaitWritten("etcd1", "/pause", "1");
-        for (String order : List.of("isolate", "slow", "heal", "lead")) {
-            assertThat(run(order, "etcd3"))
-                    .as(order)
+        for (String command : List.of("isolate", "slow", "heal", "lead")) {
+            assertThat(run(command, "etcd3"))
+                    .as(command)
                     .isEqualTo(new CommandRun(1, "", "e3fx: etcd3 is paused: resume it with 'e3fx resume etcd3'\n"));
         }
         assertThat(run("add").err()).contains("only while all others are ready; not ready: etcd3");

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class SaveIT {
 
-    /** The key {@code foo}. */
+    /** The JSON field for the key {@code foo}, in Base64. */
     private static final String KEY = "\"key\":\"Zm9v\"";
 
-    private static final String FIRST = "{" + KEY + ",\"revision\":2}";
+    private static final String READ_FIRST_VERSION = "{" + KEY + ",\"revision\":2}";
 
     @TempDir(factory = AwkwardFolder.class)
     private Path home;
@@ -57,7 +57,7 @@ class SaveIT {
             before = client.get("/foo").value();
         }
         String now = keys(v3(member, "range", "{" + KEY + "}"));
-        String past = keys(v3(member, "range", FIRST));
+        String past = keys(v3(member, "range", READ_FIRST_VERSION));
         assertThat(now).contains("dHdv");
         assertThat(past).contains("b25l");
 
@@ -75,7 +75,7 @@ class SaveIT {
         assertThat(copy.endpoints()).hasSize(4);
         for (Endpoint each : copy.endpoints()) {
             assertThat(keys(v3(each, "range", "{" + KEY + "}"))).isEqualTo(now);
-            assertThat(keys(v3(each, "range", FIRST))).isEqualTo(past);
+            assertThat(keys(v3(each, "range", READ_FIRST_VERSION))).isEqualTo(past);
             try (V2Client client = new V2Client(List.of(each))) {
                 assertThat(client.get("/foo").value()).isEqualTo(before);
             }

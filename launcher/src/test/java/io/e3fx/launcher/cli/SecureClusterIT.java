@@ -31,7 +31,7 @@ class SecureClusterIT {
     private Path home;
 
     @Test
-    void commandsAndRealClientsNeedNoFurtherInput() throws Exception {
+    void commandsAndRealClientsWorkWithGeneratedCredentials() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(true, true))) {
             start(cluster);
@@ -73,7 +73,7 @@ class SecureClusterIT {
     }
 
     @Test
-    void nextStartCompletesAuthWhateverTheDataHas() throws Exception {
+    void nextStartCompletesAuthSetupEvenIfRootUserExists() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(false, true))) {
             Path marker = Files.createFile(new ClusterSecrets(cluster.layout().access()).authMarker());

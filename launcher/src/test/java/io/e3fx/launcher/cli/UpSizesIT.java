@@ -26,9 +26,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the size and port options of {@code up} with real members. Each command runs twice, as it might in a script.
- */
+/** Tests the size, port and host whitelist options of {@code up} with real members. */
 @Tag("long")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a signal ends what a failed test leaves behind")

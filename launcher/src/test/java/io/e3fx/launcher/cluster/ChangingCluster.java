@@ -145,7 +145,7 @@ public final class ChangingCluster implements AutoCloseable {
                     .filter(member -> member.peerUrls().contains(URI.create(added.peerUrl())))
                     .map(Member::id)
                     .findFirst();
-            id.ifPresent(bootstrap -> added.id = bootstrap);
+            id.ifPresent(found -> added.id = found);
             return id.isPresent();
         }
     }
@@ -208,7 +208,7 @@ public final class ChangingCluster implements AutoCloseable {
         node.process().destroyForcibly().waitFor();
     }
 
-    /** Stops a member as a service manager does. */
+    /** Stops a member with SIGTERM and waits for it to exit. */
     void stop(ClusterNode node) throws InterruptedException {
         node.process().destroy();
         assertThat(node.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -244,16 +244,16 @@ public final class ChangingCluster implements AutoCloseable {
     /** Waits for a leader and returns it. */
     public ClusterNode leader(ClusterNode through) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
-            List<ClusterNode> bootstrap = new ArrayList<>();
+            List<ClusterNode> found = new ArrayList<>();
             ClusterFixture.await("a leader", ClusterFixture.TIMEOUT, () -> {
                 Optional<Member> leader = leaderSeenBy(client);
                 nodes.values().stream()
                         .filter(node ->
                                 leader.filter(one -> one.id().equals(node.id)).isPresent())
-                        .forEach(bootstrap::add);
-                return !bootstrap.isEmpty();
+                        .forEach(found::add);
+                return !found.isEmpty();
             });
-            return bootstrap.getFirst();
+            return found.getFirst();
         }
     }
 
@@ -265,7 +265,7 @@ public final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** Asserts that all members report the same state. */
+    /** Asserts that all members report the same v2 keys and member list. */
     void assertSame(List<ClusterNode> members) throws Exception {
         String tree = "/v2/keys/?recursive=true&sorted=true&quorum=true";
         Response expected = send(members.getFirst(), "GET", tree, "");

@@ -89,16 +89,16 @@ class ClusterOpeningTest {
     void concurrentlyCreatedClustersGetDistinctPorts() throws Exception {
         int count = 4;
         ClusterSpec spec = ClusterSpec.of(1, freeBase());
-        List<Callable<Boolean>> initialMembers = new ArrayList<>();
+        List<Callable<Boolean>> creations = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = "c" + i;
-            initialMembers.add(() -> {
+            creations.add(() -> {
                 open(name, spec).close();
                 return true;
             });
         }
         try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
-            for (Future<Boolean> created : threads.invokeAll(initialMembers)) {
+            for (Future<Boolean> created : threads.invokeAll(creations)) {
                 assertThat(created.get()).isTrue();
             }
         }
@@ -135,7 +135,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void assignsPortsOnlyToStartingMembers() throws Exception {
+    void takeOverKeepsPortsOfMemberWhosePeerPortIsBusy() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         ClusterLayout layout = new KnownCluster(folder).readStatus().layout();
         MemberPorts ports = layout.member("etcd2").ports();

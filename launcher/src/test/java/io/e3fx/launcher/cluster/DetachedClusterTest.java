@@ -80,7 +80,7 @@ class DetachedClusterTest {
 
     @Test
     void attemptsStartIfAllMembersAreDead() {
-        // This runtime has no executable to start.
+        // The start fails, because the test's runtime has no Java executable.
         assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd1")), runtime))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class)

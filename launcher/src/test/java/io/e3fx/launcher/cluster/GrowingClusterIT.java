@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
 class GrowingClusterIT {
     /** Allows membership changes at once. By default, all members must first have been connected for five seconds. */
-    private static final String AT_ONCE = "--strict-reconfig-check=false";
+    private static final String NO_RECONFIG_CHECK = "--strict-reconfig-check=false";
 
     @TempDir
     private Path temporary;
@@ -35,7 +35,7 @@ class GrowingClusterIT {
                 MemberLoad load = new MemberLoad()) {
             CopyOnWriteArrayList<ChangingCluster.ClusterNode> members = new CopyOnWriteArrayList<>();
             members.add(cluster.build("m1"));
-            cluster.bootstrap(members, AT_ONCE);
+            cluster.bootstrap(members, NO_RECONFIG_CHECK);
             load.writeThrough(members.getFirst());
             load.pollThrough(members.getFirst(), members, 1);
             for (int i = 2; i <= 5; i++) {
@@ -65,7 +65,7 @@ class GrowingClusterIT {
         ChangingCluster.ClusterNode added = cluster.build(name);
         cluster.add(members.getLast(), added);
         members.add(added);
-        cluster.start(added, "existing", members, AT_ONCE);
+        cluster.start(added, "existing", members, NO_RECONFIG_CHECK);
         cluster.awaitHealthy(added);
         load.writeThrough(added);
         load.pollThrough(added, members, 1 + newest(load));

@@ -36,14 +36,14 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters of three real members. */
+/** Tests {@link LocalCluster} with three real member processes. */
 @Timeout(300)
 @Tag("long")
 class LocalClusterIT {
 
     private static final OptionalInt KILLED = OptionalInt.of(137);
 
-    // The name contains a space and a quote, which command lines and class paths must handle.
+    // The directory name contains a space and a quote, which command lines and class paths must handle.
     @TempDir(factory = AwkwardFolder.class)
     private Path temporary;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the behaviour that needs no member processes; this runtime cannot start any. */
+/** Tests the behaviour of {@link LocalCluster} that needs no member processes. */
 class LocalClusterTest {
 
     @TempDir

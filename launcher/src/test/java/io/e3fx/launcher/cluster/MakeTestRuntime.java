@@ -16,7 +16,7 @@ import java.time.Duration;
  * for short-lived processes, and an AOT cache.
  */
 public final class MakeTestRuntime {
-    /** With the shipped options, a member that lives for a few seconds spends half of its CPU time in the JIT compilers. */
+    /** JVM options that reduce JIT compilation, which otherwise takes half the CPU time of a short-lived member. */
     private static final String SHORT_LIFE = """
 
             # Only in tests: compile less, and later.

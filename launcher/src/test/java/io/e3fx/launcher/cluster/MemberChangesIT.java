@@ -115,7 +115,10 @@ class MemberChangesIT {
         assertThat(read("etcd3")).isEqualTo("still");
     }
 
-    /** A member rejects the removal until its peers have been connected for 5 s. */
+    /**
+     * Tries to remove the member and returns whether it is gone. The cluster rejects the removal until the members have
+     * been connected for 5 s.
+     */
     private static boolean isRemoved(V2Client client, String id) throws InterruptedException, EtcdException {
         try {
             client.membership().remove(id);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
 @Tag("long")
 class MemberFaultsIT {
-    private static final String ANY = "--strict-reconfig-check=false";
+    private static final String NO_RECONFIG_CHECK = "--strict-reconfig-check=false";
 
     @TempDir
     private Path temporary;
@@ -43,12 +43,12 @@ class MemberFaultsIT {
             named.add(never);
             named.add(added);
             cluster.add(leader, added);
-            cluster.start(added, "existing", named, ANY);
+            cluster.start(added, "existing", named, NO_RECONFIG_CHECK);
             cluster.kill(leader);
             List<ChangingCluster.ClusterNode> alive = new ArrayList<>(members);
             alive.remove(leader);
             write(alive, "/without-the-leader");
-            cluster.start(leader, "new", members, ANY);
+            cluster.start(leader, "new", members, NO_RECONFIG_CHECK);
             cluster.awaitHealthy(added);
             cluster.awaitHealthy(leader);
             members.add(added);
@@ -61,7 +61,7 @@ class MemberFaultsIT {
             Thread removal = Thread.startVirtualThread(() -> requestRemovalOnce(cluster, second, removed));
             cluster.kill(second);
             removal.join();
-            cluster.start(second, "new", members, ANY);
+            cluster.start(second, "new", members, NO_RECONFIG_CHECK);
             cluster.awaitHealthy(second);
             cluster.remove(added, removed);
             write(members, "/at-last");
@@ -85,7 +85,7 @@ class MemberFaultsIT {
     private static void assertDoesNotComeBack(
             ChangingCluster cluster, ChangingCluster.ClusterNode removed, List<ChangingCluster.ClusterNode> members)
             throws Exception {
-        cluster.start(removed, "new", members, ANY);
+        cluster.start(removed, "new", members, NO_RECONFIG_CHECK);
         assertThat(removed.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(removed.process().exitValue()).isZero();
         assertThat(cluster.log(removed).strip()).endsWith("the member has been permanently removed from the cluster");
@@ -101,7 +101,7 @@ class MemberFaultsIT {
             write(members, "/before");
             cluster.stop(moved);
             moved.moveClients();
-            cluster.start(moved, "new", members, ANY);
+            cluster.start(moved, "new", members, NO_RECONFIG_CHECK);
             cluster.awaitHealthy(moved);
             ClusterFixture.await(
                     "its new client URL is known",
@@ -111,19 +111,19 @@ class MemberFaultsIT {
                             .contains("\"clientURLs\":[\"" + moved.clientUrl() + "\"]"));
             cluster.kill(members.get(1));
             write(List.of(other, moved), "/two-of-three-must-be-enough");
-            cluster.start(members.get(1), "new", members, ANY);
+            cluster.start(members.get(1), "new", members, NO_RECONFIG_CHECK);
             write(members, "/three-again");
 
             cluster.kill(moved);
             delete(cluster.dataDir(moved));
-            cluster.start(moved, "new", members, ANY);
+            cluster.start(moved, "new", members, NO_RECONFIG_CHECK);
             assertThat(moved.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(moved.process().exitValue()).isEqualTo(1);
             assertThat(cluster.log(moved)).contains("member " + moved.id() + " has already been bootstrapped");
             // The member can rejoin with a new ID.
             cluster.requestRemoval(other, moved);
             cluster.add(other, moved);
-            cluster.start(moved, "existing", members, ANY);
+            cluster.start(moved, "existing", members, NO_RECONFIG_CHECK);
             cluster.awaitHealthy(moved);
             write(members, "/whole-again");
             cluster.assertSame(members);
@@ -135,7 +135,7 @@ class MemberFaultsIT {
         for (int i = 1; i <= 3; i++) {
             members.add(cluster.build("m" + i));
         }
-        cluster.bootstrap(members, ANY);
+        cluster.bootstrap(members, NO_RECONFIG_CHECK);
         return members;
     }
 

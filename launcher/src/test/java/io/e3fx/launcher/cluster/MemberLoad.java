@@ -50,7 +50,7 @@ final class MemberLoad implements AutoCloseable {
             return name;
         }
 
-        /** Returns the given indexes for which no event was received. */
+        /** Returns the given indexes, from the start index on, for which no event was received. */
         List<Long> missing(Set<Long> indexes) {
             return indexes.stream()
                     .filter(index -> index >= fromIndex && !seen.contains(index))

@@ -63,11 +63,11 @@ class OrphanedMembersTest {
         Signals.pause(member.pid());
         KnownCluster cluster = new KnownCluster(folder);
 
-        String done = cluster.execute(new ClusterCommand.Down(), nothing());
+        String done = cluster.execute(new ClusterCommand.Down(), missingRuntime());
 
         assertThat(done).contains("stopped");
         assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), nothing()))
+        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), missingRuntime()))
                 .isInstanceOf(NotRunningException.class);
     }
 
@@ -75,7 +75,7 @@ class OrphanedMembersTest {
     void nextOwnerKillsPausedOrphan() throws Exception {
         Signals.pause(member.pid());
 
-        try (LocalCluster cluster = LocalCluster.open(folder, nothing(), _ -> {})) {
+        try (LocalCluster cluster = LocalCluster.open(folder, missingRuntime(), _ -> {})) {
             assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
             assertThat(cluster.isDetached()).isFalse();
         }
@@ -85,7 +85,7 @@ class OrphanedMembersTest {
     void keepsDetachedMarkerIfMembersAreAdopted() throws Exception {
         files.markDetached();
 
-        LocalCluster.open(folder, nothing(), _ -> {}).close();
+        LocalCluster.open(folder, missingRuntime(), _ -> {}).close();
 
         assertThat(files.isDetached()).isTrue();
         assertThat(member.isAlive()).isTrue();
@@ -95,7 +95,7 @@ class OrphanedMembersTest {
     void ownerStopsDetachedMembersOnRequest() throws Exception {
         files.markDetached();
 
-        LocalCluster.open(folder, nothing(), _ -> {}).stopAndClose();
+        LocalCluster.open(folder, missingRuntime(), _ -> {}).stopAndClose();
 
         assertThat(member.isAlive()).isFalse();
         assertThat(files.isDetached()).isFalse();
@@ -106,7 +106,7 @@ class OrphanedMembersTest {
         files.markDetached();
         member.destroyForcibly().waitFor();
 
-        try (LocalCluster cluster = LocalCluster.open(folder, nothing(), _ -> {})) {
+        try (LocalCluster cluster = LocalCluster.open(folder, missingRuntime(), _ -> {})) {
             assertThat(cluster.isDetached()).isFalse();
         }
         assertThat(files.isDetached()).isFalse();
@@ -117,8 +117,8 @@ class OrphanedMembersTest {
         files.markDetached();
         member.destroyForcibly().waitFor();
 
-        assertThatThrownBy(
-                        () -> new KnownCluster(folder).execute(new ClusterCommand.Start(List.of("etcd1")), nothing()))
+        assertThatThrownBy(() ->
+                        new KnownCluster(folder).execute(new ClusterCommand.Start(List.of("etcd1")), missingRuntime()))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class);
 
@@ -130,13 +130,13 @@ class OrphanedMembersTest {
         files.markDetached();
         Files.createDirectories(folder.resolve("orders").resolve("in the way"));
         Queue<ClusterEvent> first = new ConcurrentLinkedQueue<>();
-        assertThatThrownBy(() -> LocalCluster.open(folder, nothing(), first::add))
+        assertThatThrownBy(() -> LocalCluster.open(folder, missingRuntime(), first::add))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("cannot use the directory");
         Folders.delete(folder.resolve("orders"));
         Queue<ClusterEvent> second = new ConcurrentLinkedQueue<>();
 
-        try (LocalCluster cluster = LocalCluster.open(folder, nothing(), second::add)) {
+        try (LocalCluster cluster = LocalCluster.open(folder, missingRuntime(), second::add)) {
             member.destroyForcibly();
             ClusterFixture.await(
                     "the second one sees it",
@@ -148,7 +148,7 @@ class OrphanedMembersTest {
     }
 
     /** Returns a runtime that cannot start any member. */
-    private NodeRuntime nothing() {
+    private NodeRuntime missingRuntime() {
         Path nowhere = home.resolve("nowhere");
         return new NodeRuntime(nowhere, nowhere, Optional.empty());
     }

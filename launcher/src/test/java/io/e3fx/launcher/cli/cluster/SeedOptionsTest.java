@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 class SeedOptionsTest {
     @Test
-    void restoresTheSlashThatAnExportOfTheRootLacks(@TempDir Path folder) throws Exception {
+    void seedPrefixIsPrependedToKeysAndRequiresSeed(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("root.yaml"), "app: {a: 1}");
         try (SpooledFile keys = read("--seed=" + file, "--seed-prefix=/")) {
             assertThat(keys.batches(Instant.EPOCH).iterator().next())

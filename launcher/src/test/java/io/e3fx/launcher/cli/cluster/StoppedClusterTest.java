@@ -100,8 +100,8 @@ class StoppedClusterTest {
 
         assertThat(run("down", "demo")).isEqualTo(new CommandRun(3, "", line));
         assertThat(run("env", "demo")).isEqualTo(new CommandRun(3, "", line));
-        for (String order : List.of("stop", "kill", "pause", "resume", "isolate", "slow", "heal", "wipe", "remove")) {
-            assertThat(run(order, "-c", "demo", "etcd1").status()).as(order).isEqualTo(3);
+        for (String command : List.of("stop", "kill", "pause", "resume", "isolate", "slow", "heal", "wipe", "remove")) {
+            assertThat(run(command, "-c", "demo", "etcd1").status()).as(command).isEqualTo(3);
         }
         assertThat(run("add", "-c", "demo")).isEqualTo(new CommandRun(3, "", line));
         assertThat(run("status", "demo").status()).isEqualTo(3);
@@ -272,7 +272,7 @@ class StoppedClusterTest {
         assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
-        // The original 'up' arguments still apply after 'add' or 'remove' has left an even number of members.
+        // Conflicts are also reported after 'add' or 'remove' has left an even number of members.
         Path even = Files.createDirectories(home.resolve("clusters").resolve("even"));
         Files.createDirectories(even.resolve("etcd1.etcd"));
         Files.writeString(

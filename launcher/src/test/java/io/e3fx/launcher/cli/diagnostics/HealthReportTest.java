@@ -51,7 +51,7 @@ class HealthReportTest {
     }
 
     @Test
-    void compactionDuringTheCheckIsNoMismatch() throws Exception {
+    void staysConsistentIfCompactedDuringTheCheck() throws Exception {
         cluster.put("/a", "1");
         cluster.put("/a", "2");
         cluster.traffic().beforeNext(request -> request.target().endsWith("HashKV"), () -> {
@@ -63,7 +63,7 @@ class HealthReportTest {
     }
 
     @Test
-    void namesTheMemberWithOtherData() throws Exception {
+    void namesTheMemberWhoseDataDiffers() throws Exception {
         TestCluster twin = cluster.twin();
         cluster.put("/a", "1");
         twin.put("/a", "2");
@@ -85,7 +85,7 @@ class HealthReportTest {
     }
 
     @Test
-    void blamesTheQuorumIfItPreventsSigningIn() throws Exception {
+    void reportsNoQuorumIfLoginFailsForLackOfQuorum() throws Exception {
         options = options.withCredentials(cluster.addUser("alice", "/"));
         cluster.enableAuth();
         cluster.member("m2").kill();

@@ -73,7 +73,7 @@ class QuotingTest {
         assertThat(Quoting.fish("it's a \\")).isEqualTo("'it\\'s a \\\\'");
     }
 
-    /** The rules of CommandLineToArgvW for all words but the first. */
+    /** Splits a command line as Windows' CommandLineToArgvW splits the arguments after the program name. */
     private static List<String> windowsArguments(String line) {
         List<String> arguments = new ArrayList<>();
         StringBuilder argument = new StringBuilder();

@@ -36,7 +36,7 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void filesArePrivate() throws IOException {
+    void onlyTheUserCanAccessSecretFiles() throws IOException {
         try (Stream<Path> files = Files.walk(access.secrets())) {
             assertThat(files)
                     .hasSize(11)
@@ -47,7 +47,7 @@ class ClusterSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"member, 365", "peer, 365", "client, 1826", "ca, 1826"})
-    void renewsAtHalfLifeWithTheSameKeys(String name, int days) throws Exception {
+    void renewsCertificateAtHalfItsLifetimeWithTheSameKeys(String name, int days) throws Exception {
         X509Certificate first = certificate(name);
         X509Certificate ca = certificate("ca");
 
@@ -71,7 +71,7 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void lostPasswordIsReplacedAndSetAgain() throws IOException {
+    void regeneratesDeletedPasswordAndMarksAuthAsPending() throws IOException {
         Files.createFile(secrets.authMarker());
         secrets.prepare(NOW);
         assertThat(secrets.isAuthPending()).isFalse();
@@ -84,7 +84,7 @@ class ClusterSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"false, false, 1", "true, false, 2", "false, true, 2"})
-    void onlyProtectedClusterNeedsFormatTwo(boolean tls, boolean auth, int format) throws Exception {
+    void writesFormatTwoForTlsOrAuthAndFormatOneWithout(boolean tls, boolean auth, int format) throws Exception {
         ClusterRecord cluster = ClusterRecord.bootstrap(ClusterSpec.defaultPorts())
                 .with(ClusterSettings.NONE.changedBy(ClusterSpec.ANY.withSecurity(new Security(tls, auth))));
         String text = ClusterRecordCodec.render(cluster);

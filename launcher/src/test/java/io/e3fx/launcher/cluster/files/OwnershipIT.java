@@ -86,7 +86,7 @@ class OwnershipIT {
     }
 
     @Test
-    void ownerExecutesCommandsFromAnotherProcess() throws Exception {
+    void ownerExecutesCommandsReceivedOnItsPort() throws Exception {
         OwnerLink link = OwnerLink.find(new ClusterFiles(folder)).orElseThrow();
 
         assertThat(link.send(new ClusterCommand.Kill("etcd3"))).contains("etcd3 was killed");

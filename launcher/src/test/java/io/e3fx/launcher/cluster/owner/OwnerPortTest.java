@@ -99,7 +99,7 @@ class OwnerPortTest {
     }
 
     @Test
-    void rejectsRequestsWithoutSecret() throws Exception {
+    void rejectsRequestWithWrongSecret() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
         OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()));
 

@@ -26,18 +26,18 @@ class PortPlanTest {
 
     @Test
     void newClusterUsesDefaultPorts() throws Exception {
-        PortPlan plan = PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, busy());
+        PortPlan plan = PortPlan.bootstrapping(defaultPorts(), OtherClusterPorts.NONE, busy());
 
-        assertThat(plan.ports()).isEqualTo(usual());
+        assertThat(plan.ports()).isEqualTo(defaultPorts());
         assertThat(plan.ports().sequencedKeySet()).containsExactly("etcd1", "etcd2", "etcd3");
         assertThat(plan.shifts()).isEmpty();
     }
 
     @Test
     void replacesAndReportsBusyPorts() throws Exception {
-        PortPlan plan = PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, busy(2379, 2389, 22380));
+        PortPlan plan = PortPlan.bootstrapping(defaultPorts(), OtherClusterPorts.NONE, busy(2379, 2389, 22380));
 
-        SequencedMap<String, MemberPorts> expected = usual();
+        SequencedMap<String, MemberPorts> expected = defaultPorts();
         expected.put("etcd1", new MemberPorts(2399, 2380));
         expected.put("etcd2", new MemberPorts(22379, 22390));
         assertThat(plan.ports()).isEqualTo(expected);
@@ -60,14 +60,14 @@ class PortPlanTest {
 
     @Test
     void failsIfAllCandidatesAreBusy() {
-        assertThatThrownBy(() -> PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, _ -> false))
+        assertThatThrownBy(() -> PortPlan.bootstrapping(defaultPorts(), OtherClusterPorts.NONE, _ -> false))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("no free port for etcd1 between 1379 and 2729: stop a program that uses one of them");
     }
 
     @Test
     void restartChangesOnlyBusyClientPorts() throws Exception {
-        SequencedMap<String, MemberPorts> stored = usual();
+        SequencedMap<String, MemberPorts> stored = defaultPorts();
         stored.put("etcd2", new MemberPorts(22379, 22390));
 
         PortPlan plan = restarting(stored, busy(32379));
@@ -81,14 +81,14 @@ class PortPlanTest {
 
     @Test
     void reservesPreferredClientPortAndRestoresItWhenFree() throws Exception {
-        ClusterRecord created = ClusterRecord.bootstrap(usual());
-        ClusterRecord displaced = restarting(usual(), busy(2379)).applyTo(created);
+        ClusterRecord created = ClusterRecord.bootstrap(defaultPorts());
+        ClusterRecord displaced = restarting(defaultPorts(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);
         ClusterRecord twice = again(displaced, busy(2379, 2389)).applyTo(displaced);
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 
         assertThat(again(twice, busy()).applyTo(twice)).isEqualTo(created);
-        assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy())
+        assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", defaultPorts()), busy())
                         .applyTo(twice))
                 .isEqualTo(twice);
     }
@@ -99,7 +99,8 @@ class PortPlanTest {
 
     @Test
     void addedMemberUsesDefaultPortsInClusterWithDefaultPorts() throws Exception {
-        PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(usual()), "etcd4", OtherClusterPorts.NONE, busy());
+        PortPlan plan =
+                PortPlan.joining(ClusterRecord.bootstrap(defaultPorts()), "etcd4", OtherClusterPorts.NONE, busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42379, 42380)));
         assertThat(plan.shifts()).isEmpty();
@@ -120,9 +121,12 @@ class PortPlanTest {
     @Test
     void checksOnlyPortsOfStartingMembers() throws Exception {
         PortPlan plan = PortPlan.restarting(
-                ClusterRecord.bootstrap(usual()), List.of("etcd3"), OtherClusterPorts.NONE, busy(2379, 22380, 32379));
+                ClusterRecord.bootstrap(defaultPorts()),
+                List.of("etcd3"),
+                OtherClusterPorts.NONE,
+                busy(2379, 22380, 32379));
 
-        SequencedMap<String, MemberPorts> expected = usual();
+        SequencedMap<String, MemberPorts> expected = defaultPorts();
         expected.put("etcd3", new MemberPorts(32389, 32380));
         assertThat(plan.ports()).isEqualTo(expected);
         assertThat(plan.ports().sequencedKeySet()).containsExactly("etcd1", "etcd2", "etcd3");
@@ -130,7 +134,7 @@ class PortPlanTest {
 
     @Test
     void reportsSingleConflictWhenAnotherClusterOwnsPorts() throws Exception {
-        PortPlan plan = PortPlan.bootstrapping(usual(), otherPorts("a", usual()), busy(2389));
+        PortPlan plan = PortPlan.bootstrapping(defaultPorts(), otherPorts("a", defaultPorts()), busy(2389));
 
         SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>();
         expected.put("etcd1", new MemberPorts(2399, 2390));
@@ -145,7 +149,8 @@ class PortPlanTest {
         SequencedMap<String, MemberPorts> other = new LinkedHashMap<>();
         other.put("etcd4", new MemberPorts(42379, 42380));
 
-        PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(usual()), "etcd4", otherPorts("a", other), busy());
+        PortPlan plan =
+                PortPlan.joining(ClusterRecord.bootstrap(defaultPorts()), "etcd4", otherPorts("a", other), busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42389, 42390)));
         assertThat(plan.shifts()).containsExactly(new PortsOwnedByOtherCluster(42379, "a", List.of(42389)));
@@ -154,9 +159,12 @@ class PortPlanTest {
     @Test
     void existingClusterKeepsPortsThatOverlapAnotherCluster() throws Exception {
         assertThat(PortPlan.restarting(
-                                ClusterRecord.bootstrap(usual()), usual().keySet(), otherPorts("a", usual()), busy())
+                                ClusterRecord.bootstrap(defaultPorts()),
+                                defaultPorts().keySet(),
+                                otherPorts("a", defaultPorts()),
+                                busy())
                         .ports())
-                .isEqualTo(usual());
+                .isEqualTo(defaultPorts());
     }
 
     @Test
@@ -164,7 +172,7 @@ class PortPlanTest {
         Map<Integer, String> owners = new HashMap<>();
         for (int i = 0; i < 127; i++) {
             String name = "c" + i;
-            PortPlan plan = PortPlan.bootstrapping(usual(), new OtherClusterPorts(owners), busy());
+            PortPlan plan = PortPlan.bootstrapping(defaultPorts(), new OtherClusterPorts(owners), busy());
             for (MemberPorts ports : plan.ports().values()) {
                 assertThat(owners.put(ports.clientPort(), name)).isNull();
                 assertThat(owners.put(ports.peerPort(), name)).isNull();
@@ -174,13 +182,13 @@ class PortPlanTest {
 
         OtherClusterPorts full = new OtherClusterPorts(
                 IntStream.rangeClosed(1, 65_535).boxed().collect(Collectors.toMap(port -> port, _ -> "c")));
-        assertThatThrownBy(() -> PortPlan.bootstrapping(usual(), full, busy()))
+        assertThatThrownBy(() -> PortPlan.bootstrapping(defaultPorts(), full, busy()))
                 .hasMessageEndingWith(
                         ": stop a program that uses one of them, or delete a cluster with 'e3fx reset NAME --forget'");
     }
 
     @Test
-    void probesRealPorts() throws Exception {
+    void probeReportsListeningPortAsBusy() throws Exception {
         try (var socket = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(PortProbe.ofLoopback().isFree(socket.getLocalPort())).isFalse();
         }
@@ -196,7 +204,7 @@ class PortPlanTest {
         assertThat(PortProbe.ofLoopback().holder(1)).isEmpty();
     }
 
-    private static SequencedMap<String, MemberPorts> usual() {
+    private static SequencedMap<String, MemberPorts> defaultPorts() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ports.put("etcd2", new MemberPorts(22379, 22380));

@@ -34,7 +34,7 @@ public final class StartedMembers implements AutoCloseable {
         ETCD
     }
 
-    /** Starts the members on free ports without delay between them. Their output goes to files in the new directory. */
+    /** Starts the members on free ports without delay between them. Their output goes to files in {@code folder}. */
     public static StartedMembers start(Program program, Path folder) throws ClusterException, IOException {
         List<Integer> free = ClusterFixture.freePorts(2 * MEMBERS);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();

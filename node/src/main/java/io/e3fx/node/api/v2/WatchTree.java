@@ -56,7 +56,7 @@ final class WatchTree {
     /** Removes the watcher and returns whether it was present. */
     boolean remove(V2Watcher watcher) {
         Branch branch = find(watcher.key());
-        if (branch == null || !branch.watches.remove(watcher)) {
+        if (branch == null || branch.watches.isEmpty() || !branch.watches.remove(watcher)) {
             return false;
         }
         while (branch.parent != null && branch.isEmpty()) {

@@ -209,7 +209,7 @@ final class WatchHubTest {
             set("/a", large);
         }
 
-        // An event also holds the previous value, so each event takes an eighth of the 16 MiB.
+        // An event also holds the previous value, so it takes 1.8 MB, and only one fits in the history's size limit.
         assertThat(register("/a", WatchScope.Depth.NODE, 5, Span.ONCE))
                 .isEqualTo(new WatchRegistration.Outdated(new StoreError(
                         V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of("the requested history has been cleared [6/5]"), 6)));
@@ -286,6 +286,17 @@ final class WatchHubTest {
 
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
         assertThat(received(other)).containsExactly("set /a/b 2", "set /a/b 3");
+        assertThat(hub.watchers()).isOne();
+    }
+
+    @Test
+    void finishedWatcherCanBeClosedAfterDescendantIsWatched() {
+        V2Watcher finished = waiting("/a", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
+        set("/a/b", "1");
+        waiting("/a/b", WatchScope.Depth.NODE, 0, Span.ONCE);
+
+        finished.close();
+
         assertThat(hub.watchers()).isOne();
     }
 

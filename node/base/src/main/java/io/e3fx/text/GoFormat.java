@@ -26,7 +26,8 @@ public final class GoFormat {
 
     private static final String ESCAPED = "abfnrtv\\\"'";
     private static final String ESCAPES = "\u0007\b\f\n\r\t\u000b\\\"'";
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|([0-7]{3})|(.))");
+    private static final Pattern ESCAPE = Pattern.compile(
+            "\\\\(?:x([0-9a-fA-F]{2})|(u[0-9a-fA-F]{4}|U00(?:0[0-9a-fA-F]|10)[0-9a-fA-F]{4})|([0-7]{3})|(.))");
 
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
@@ -105,7 +106,7 @@ public final class GoFormat {
             if (escape.group(1) != null) {
                 bytes.write(Integer.parseInt(escape.group(1), 16));
             } else if (escape.group(2) != null) {
-                int character = Integer.parseInt(escape.group(2), 16);
+                int character = Integer.parseInt(escape.group(2).substring(1), 16);
                 bytes.writeBytes(Character.toString(character).getBytes(StandardCharsets.UTF_8));
             } else if (escape.group(3) != null) {
                 bytes.write(Integer.parseInt(escape.group(3), 8));

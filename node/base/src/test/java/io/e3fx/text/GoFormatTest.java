@@ -39,6 +39,12 @@ final class GoFormatTest {
     }
 
     @Test
+    void unquotesEightDigitUnicodeEscapes() {
+        assertThat(GoFormat.unquoted("\\U0001f642\\U0010FFFF"))
+                .isEqualTo(HexFormat.of().parseHex("f09f9982f48fbfbf"));
+    }
+
+    @Test
     void escapesInvalidBytesButNotPrintableCharacters() {
         byte[] bytes = HexFormat.of().parseHex("c3a907e280a8ffe28041");
         String escaped = "é\\a\\u2028\\xff\\xe2\\x80A";

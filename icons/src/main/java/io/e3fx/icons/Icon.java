@@ -5,10 +5,6 @@ package io.e3fx.icons;
  * that helps recognition. {@link #view()} creates a node for a glyph.
  */
 public enum Icon {
-    /** The e3fx logo: a vertical line with three arms, the top node filled. */
-    MARK(
-            "M4.5 5v14M4.5 5H13M4.5 12h9M4.5 19h9" + Path.circle(16.5, 12, 2) + Path.circle(16.5, 19, 2),
-            Path.circle(16.5, 5, 3)),
     /** The leader: a crown. */
     LEADER("M4 8l4 4 4-7 4 7 4-4-2 10H6z", "M6 17.5h12v2.5H6z"),
     /** A follower: an outlined circle with a small centre. */
@@ -17,8 +13,6 @@ public enum Icon {
     DOWN(Path.circle(12, 12, 9) + "M9 9l6 6M15 9l-6 6", ""),
     /** A member that is starting: a ring that is not closed yet. */
     STARTING("M12 3a9 9 0 1 1-8.5 6", Path.circle(6, 5.4, 1.5)),
-    /** A frozen member: a snowflake. */
-    PAUSED("M12 3v18M4.2 7.5l15.6 9M19.8 7.5l-15.6 9M9.5 4.5L12 7l2.5-2.5M9.5 19.5L12 17l2.5 2.5", ""),
     KEY(Path.circle(8, 16, 4.5) + "M11.2 12.8L20 4M16 8l3 3M13.5 10.5l2 2", ""),
     /** A closed directory. */
     DIRECTORY(
@@ -44,7 +38,7 @@ public enum Icon {
     DISCONNECT(
             "M8 3v2M16 3v5M18.5 8v3.5a6.5 6.5 0 0 1-1 3.5M5.5 9v2.5A6.5 6.5 0 0 0 14.5 17.5M12 18v3M10.5 8h8M4 4l16 16",
             ""),
-    /** An address. */
+    /** An address: a chain link. */
     LINK(
             "M10 14a4 4 0 0 0 5.7 0l3.5-3.5a4 4 0 0 0-5.7-5.7L12 6.3M14 10a4 4 0 0 0-5.7 0l-3.5 3.5a4 4 0 0 0 5.7 5.7L12 17.7",
             ""),
@@ -98,14 +92,7 @@ public enum Icon {
     ERROR("M8.3 3h7.4L21 8.3v7.4L15.7 21H8.3L3 15.7V8.3zM12 7.5v5", Path.circle(12, 16.2, 1.2)),
     INFO(Path.circle(12, 12, 9) + "M12 11.5v5", Path.circle(12, 7.8, 1.2)),
     CHECK("M4.5 12.5l5 5L19.5 7", ""),
-    /** The dark theme. */
-    MOON("M20 14.2A8.5 8.5 0 0 1 9.8 4a8.5 8.5 0 1 0 10.2 10.2z", ""),
-    /** The light theme. */
-    SUN(
-            Path.circle(12, 12, 4)
-                    + "M12 2.5v2M12 19.5v2M2.5 12h2M19.5 12h2M5.3 5.3l1.4 1.4M17.3 17.3l1.4 1.4M5.3 18.7l1.4-1.4M17.3 6.7l1.4-1.4",
-            ""),
-    /** The system theme: half light, half dark. */
+    /** The theme switch: a circle, half light and half dark. */
     SYSTEM(Path.circle(12, 12, 9), "M12 4a8 8 0 0 1 0 16z"),
     /** Settings: sliders. */
     SETTINGS("M4 7h7M17 7h3M4 17h3M13 17h7" + Path.circle(14, 7, 2.5) + Path.circle(10, 17, 2.5), ""),

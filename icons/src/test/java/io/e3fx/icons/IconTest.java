@@ -21,7 +21,7 @@ class IconTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyGlyphFillsMostOfItsGrid(Icon icon) {
+    void everyGlyphSpansMoreThanTenGridUnits(Icon icon) {
         IconView view = icon.view();
         double width = 0;
         double height = 0;

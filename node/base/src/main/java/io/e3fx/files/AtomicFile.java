@@ -145,8 +145,8 @@ public final class AtomicFile implements Closeable {
 
     /** Syncs a file's content or a directory's entries to disk. */
     public static void sync(Path path) throws IOException {
-        // Skip directories on Windows: it cannot open them, and its file system journals renames anyway. Windows syncs
-        // a file only if the file is open for writing.
+        // Skip directories on Windows, which cannot open them and whose file system journals renames anyway. Windows
+        // syncs a file only if the file is open for writing.
         if (!IS_WINDOWS || !Files.isDirectory(path)) {
             try (var file = FileChannel.open(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
                 file.force(true);

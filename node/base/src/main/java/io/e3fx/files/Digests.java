@@ -12,7 +12,7 @@ public final class Digests {
         return required("SHA-256");
     }
 
-    /** A new SHA-1 digest, from which etcd derives IDs. */
+    /** Creates a SHA-1 digest. etcd derives member and cluster IDs with this algorithm. */
     public static MessageDigest sha1() {
         return required("SHA-1");
     }

@@ -52,7 +52,10 @@ public sealed interface FileText {
         return Decoded.normalized(text.startsWith("\uFEFF") ? text.substring(1) : text);
     }
 
-    /** Without a byte-order mark, UTF-16 is recognized by the zero byte of a leading ASCII character. */
+    /**
+     * Detects the encoding. UTF-16 without a byte-order mark is recognized by the zero byte of a leading ASCII
+     * character.
+     */
     static Charset charset(byte[] bytes) {
         int first = bytes.length < 2 ? -1 : bytes[0] & 0xff;
         int second = bytes.length < 2 ? -1 : bytes[1] & 0xff;

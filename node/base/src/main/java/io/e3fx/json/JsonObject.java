@@ -27,7 +27,7 @@ import tools.jackson.core.json.JsonFactory;
  * type. The other accessors treat such a value as missing, and follow etcd's JSON gateway: 64-bit numbers may be
  * strings, bytes are base64.
  *
- * @param fields strings, numbers, booleans, objects and lists of those, in their order
+ * @param fields strings, numbers, booleans, objects and lists of those, in document order
  */
 public record JsonObject(SequencedMap<String, Object> fields) {
 
@@ -49,8 +49,8 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /**
-     * Returns a copy with the given field set. An empty optional is written as null, an enum constant as {@code
-     * lower-case}, and any other type that JSON lacks as its {@code toString}.
+     * Returns a copy with the given field set. An empty optional is written as null, an enum constant in lower case
+     * with dashes, and any other type that JSON lacks as its {@code toString}.
      */
     public JsonObject with(String name, Object value) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);

@@ -23,7 +23,8 @@ import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Issues X.509 certificates. The JDK has no API for that, so they are encoded here, as RFC 5280, section 4.1, defines.
+ * Issues X.509 certificates. The JDK has no API for that, so this class encodes them according to RFC 5280, section
+ * 4.1.
  *
  * @param name the issuer's distinguished name
  * @param keys the issuer's keys, from {@link #newKeys}
@@ -58,7 +59,7 @@ public record CertificateIssuer(String name, KeyPair keys) {
 
         record Client() implements Purpose {}
 
-        /** Both ends of a connection. Each host is {@code localhost} or an IP address. */
+        /** For both server and client authentication. Each host is {@code localhost} or an IP address. */
         record Server(List<String> hosts) implements Purpose {}
     }
 
@@ -68,7 +69,7 @@ public record CertificateIssuer(String name, KeyPair keys) {
         return generator.generateKeyPair();
     }
 
-    /** Returns a DER certificate that is valid for some years from {@code start}, which is in UTC. */
+    /** Returns a DER certificate that is valid for the given number of years from {@code start}, which is in UTC. */
     public byte[] issue(String subject, PublicKey key, Purpose purpose, OffsetDateTime start, int years)
             throws GeneralSecurityException {
         // Strict verifiers, such as Python's, require the key identifiers.

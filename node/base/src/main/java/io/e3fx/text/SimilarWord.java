@@ -55,20 +55,20 @@ public final class SimilarWord {
     }
 
     /** Returns the Levenshtein distance. */
-    private static int editDistance(String one, String other) {
-        int[] before = new int[other.length() + 1];
-        for (int j = 0; j <= other.length(); j++) {
+    private static int editDistance(String first, String second) {
+        int[] before = new int[second.length() + 1];
+        for (int j = 0; j <= second.length(); j++) {
             before[j] = j;
         }
-        for (int i = 1; i <= one.length(); i++) {
-            int[] now = new int[other.length() + 1];
+        for (int i = 1; i <= first.length(); i++) {
+            int[] now = new int[second.length() + 1];
             now[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int replaced = before[j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+            for (int j = 1; j <= second.length(); j++) {
+                int replaced = before[j - 1] + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
                 now[j] = Math.min(replaced, Math.min(before[j], now[j - 1]) + 1);
             }
             before = now;
         }
-        return before[other.length()];
+        return before[second.length()];
     }
 }

@@ -18,7 +18,7 @@ final class SizesTest {
         "2147483648, 2.0 GiB, 2.1 GB",
         "9223372036854775807, 8388607 TiB, 9223372 TB",
     })
-    void formatsSizesWithAtLeastTwoDigits(long bytes, String binary, String decimal) {
+    void formatsSizesInBinaryAndDecimalUnits(long bytes, String binary, String decimal) {
         assertThat(Sizes.text(bytes)).isEqualTo(binary);
         assertThat(Sizes.decimalText(bytes)).isEqualTo(decimal);
     }

@@ -235,7 +235,7 @@ final class Buckets {
         return new Pair(bigEndian(lease.id()), fields.build().toByteArray());
     }
 
-    /** etcd finds a user's roles and a role's permissions by binary search, so both are sorted. */
+    /** Encodes a user. Its roles, like a role's permissions, are sorted, because etcd finds them by binary search. */
     private static Pair row(User user) {
         var options = UnknownFieldSet.newBuilder().mergeField(1, field(user.noPassword() ? 1 : 0));
         var fields = UnknownFieldSet.newBuilder()

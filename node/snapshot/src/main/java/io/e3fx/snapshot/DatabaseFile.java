@@ -95,7 +95,8 @@ final class DatabaseFile implements Closeable {
     /** Checks the WAL for writes after the given Raft index. Call it only once: it deletes an unpacked WAL. */
     LaterWrites checkWal(long appliedIndex) throws InterruptedException {
         LaterWrites writes = hasHash() ? new LaterWrites.None() : WalReader.laterWrites(path, appliedIndex);
-        // On systems that can delete an open file, this leaves no copy behind even if the process is killed.
+        // Delete the unpacked files now, so that no copy remains if the process is killed. The open database stays
+        // readable.
         if (unpacking != null) {
             unpacking.delete();
         }

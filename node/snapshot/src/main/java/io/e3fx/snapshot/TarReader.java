@@ -18,7 +18,7 @@ final class TarReader {
     private static final int MAX_EXTENSION_BYTES = 1 << 20;
     private static final Pattern PAX_RECORD = Pattern.compile("(?md)^\\d+ (path|size|GNU\\.sparse)[.\\w]*=(.*)$");
 
-    /** A file, or a directory or link, which has no content. */
+    /** An archive entry. {@code bytes} is the size of its content, which is 0 for a directory or link. */
     record Entry(String name, long bytes) {}
 
     private final InputStream in;
@@ -71,7 +71,7 @@ final class TarReader {
         }
     }
 
-    /** GNU tar stores a size of 8 GiB or more in binary. */
+    /** Reads the size field. It is octal, except that GNU tar stores a size of 8 GiB or more in binary. */
     private static long size(String header) {
         return header.charAt(124) == 0x80
                 ? ByteBuffer.wrap(header.getBytes(ISO_8859_1)).getLong(128)

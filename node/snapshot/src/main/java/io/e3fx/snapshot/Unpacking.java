@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * recognized by its content. No path or link from the archive is created, so nothing is written outside that folder.
  */
 final class Unpacking {
-    /** Includes the files that are skipped. */
+    /** The maximum unpacked size of an archive, including the files that are skipped. */
     static final long MAX_BYTES = 64L << 30;
 
     /** The maximum preallocated space after the last page of a member's database. */
@@ -42,7 +42,7 @@ final class Unpacking {
     private static final String ZIP = "PK\3\4";
     private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalReader.NAME + ")");
 
-    /** Databases that a member was receiving or defragmenting. */
+    /** Matches the temporary databases that etcd writes while it receives a snapshot or defragments. */
     private static final Pattern LEFTOVER =
             Pattern.compile("(.*/)?snap/(\\p{XDigit}{16}\\.snap\\.db|(db\\.)?tmp[.\\d]*)");
 
@@ -119,7 +119,7 @@ final class Unpacking {
                 for (Optional<TarReader.Entry> entry = tar.next(); entry.isPresent(); entry = tar.next()) {
                     readEntry(entry.get().name(), entry.get().bytes(), in);
                 }
-                // gzip verifies its checksum at the end of the stream.
+                // Read to the end of the stream, where gzip verifies its checksum.
                 var _ = copy(in, MAX_BYTES - totalBytes, OutputStream.nullOutputStream(), _ -> {});
             } else {
                 long bytes = DatabaseFile.meta(head).databaseBytes();
@@ -178,7 +178,10 @@ final class Unpacking {
                 Files.createDirectories(folder.resolve(directory)).resolve(name));
     }
 
-    /** Closes {@code out}, and returns the number of bytes copied, which {@code onCopied} receives as it grows. */
+    /**
+     * Copies up to {@code maxBytes} bytes, closes {@code out} and returns the count. {@code onCopied} receives the
+     * running total.
+     */
     private static long copy(InputStream in, long maxBytes, OutputStream out, DoubleConsumer onCopied)
             throws IOException, InterruptedException {
         try (out) {
@@ -204,7 +207,7 @@ final class Unpacking {
 
     /** Deletes the folder. On Windows, an open database remains until the next call or the end of the process. */
     synchronized void delete() {
-        // Once the folder is gone, another user may create a link with its name.
+        // Do not delete the folder twice: once it is gone, another user may create a link with its name.
         isDeleted = isDeleted || delete(folder.toFile());
     }
 

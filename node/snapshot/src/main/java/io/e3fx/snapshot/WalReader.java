@@ -42,7 +42,7 @@ final class WalReader {
 
     private final long appliedIndex;
 
-    /** The indexes of the later writes, ascending. */
+    /** The Raft indexes of the writes after {@link #appliedIndex}, in ascending order. */
     private final Deque<Long> writes = new ArrayDeque<>();
 
     private long lastIndex;
@@ -95,7 +95,8 @@ final class WalReader {
             lastIndex = firstIndex(file) - 1;
             readFile(file);
         }
-        // A snapshot after the applied index may be a leader's, with writes that both this database and the WAL lack.
+        // A snapshot after the applied index may have come from the leader, and contain writes that both this database
+        // and the WAL lack.
         return first >= 0 && Math.max(lastIndex, snapshotIndex) >= appliedIndex && snapshotIndex <= appliedIndex;
     }
 

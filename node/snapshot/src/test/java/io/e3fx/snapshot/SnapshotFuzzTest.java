@@ -28,7 +28,7 @@ class SnapshotFuzzTest {
         System.out.println("SnapshotFuzzTest seed: " + seed);
         var random = new Random(seed);
         byte[] sample = Samples.gunzip(Samples.FEATURES);
-        // Strip the SHA-256, which would reject every mutation.
+        // Strip the SHA-256, because the hash check would reject every mutated file.
         byte[] good = Arrays.copyOf(sample, sample.length - 32);
         Path path = Files.write(folder.resolve("db"), good);
         int rejected = 0;

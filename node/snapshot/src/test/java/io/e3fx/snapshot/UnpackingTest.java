@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnpackingTest {
     private static final String WAL_NAME = "wal/0000000000000000-0000000000000000.wal";
 
-    /** One put, at index 16,383. */
+    /** A WAL that contains one put, at Raft index 16,383. */
     private static final byte[] WAL = HexFormat.of().parseHex("0b00000000000000" + "08021a07" + "18ff7f22022200");
 
     private final byte[] snapshot;
@@ -56,7 +56,7 @@ class UnpackingTest {
     }
 
     @Test
-    void ignoresPathsInArchiveAndDeletesItsFolder() throws Exception {
+    void ignoresPathsInArchiveAndDeletesTemporaryFolder() throws Exception {
         Path outside = folder.resolve("outside");
         Path archive = Files.write(folder.resolve("zip"), zip("../".repeat(9) + outside, snapshot));
         var unpacking = new Unpacking(_ -> {});

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Flags for the connections and authentication of v3 clients. An invalid value does not prevent startup, because
- * earlier releases ignored these flags.
+ * Flags for the connections and authentication of v3 clients. An invalid {@code --auth-token} or {@code --bcrypt-cost}
+ * causes only a warning, because earlier releases ignored these flags.
  */
 final class ClientFlags {
     private static final Duration DEFAULT_TOKEN_TTL = Duration.ofMinutes(5);

@@ -120,7 +120,7 @@ final class ClusterFlags {
                         : Duration.ZERO);
     }
 
-    /** An interval that is not positive means the default. */
+    /** Returns the flag's interval, or its default if the value is not positive. */
     private static Duration interval(FlagValues settings, Flag<String> flag) {
         return V3Flags.period(settings.value(flag))
                 .filter(Duration::isPositive)

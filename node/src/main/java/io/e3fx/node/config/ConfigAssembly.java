@@ -90,8 +90,8 @@ final class ConfigAssembly {
     }
 
     /**
-     * Returns a warning for each unusable additional URL. Such a URL does not prevent startup, because earlier releases
-     * ignored these settings.
+     * Returns a warning for each unusable URL in {@code --listen-client-http-urls} and {@code --listen-metrics-urls}.
+     * Such a URL does not prevent startup, because earlier releases ignored these settings.
      */
     static List<String> warnings(FlagValues settings) {
         return Stream.of(Flags.LISTEN_CLIENT_HTTP_URLS, Flags.LISTEN_METRICS_URLS)
@@ -115,7 +115,7 @@ final class ConfigAssembly {
             return Optional.of("it is already in --listen-client-urls");
         }
 
-        return url.scheme().isSecure() && !TlsAssembly.hasClientCertificate(settings)
+        return url.scheme().isSecure() && !TlsAssembly.hasServerCertificate(settings)
                 ? Optional.of("TLS needs --cert-file and --key-file")
                 : Optional.empty();
     }

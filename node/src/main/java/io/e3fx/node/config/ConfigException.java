@@ -29,11 +29,6 @@ public final class ConfigException extends Exception {
         return new ConfigException(message, STATUS_OTHER);
     }
 
-    /** Creates an error for an invalid initial cluster, detected on a member's first start. */
-    static ConfigException bootstrap(String message) {
-        return new ConfigException(message, STATUS_OTHER);
-    }
-
     /** {@return the exit status: 2 if a flag cannot be parsed, otherwise 1} */
     public int exitStatus() {
         return exitStatus;

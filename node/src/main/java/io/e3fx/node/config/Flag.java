@@ -31,13 +31,15 @@ record Flag<T>(String name, FlagType<T> type, String defaultText, Treatment trea
          */
         record Used(Group group, String help) implements Treatment {}
 
-        /** The flag configures a missing feature that users do not rely on. Accepted with a warning. */
+        /** The flag configures a feature that e3fx lacks, and is safe to ignore. Accepted with a warning. */
         record WithoutEffect(String reason) implements Treatment {}
 
         /** The flag belongs to an etcd version other than 3.4. Accepted with a warning and omitted from the help. */
         record OtherVersion() implements Treatment {}
 
-        /** The flag configures a missing feature that users may rely on. Rejected unless set to its default. */
+        /**
+         * The flag configures a feature that e3fx lacks, and is not safe to ignore. Rejected unless set to its default.
+         */
         record Rejected(String reason) implements Treatment {}
     }
 

@@ -31,7 +31,6 @@ interface FlagType<T> {
         return false;
     }
 
-    /** The syntax of a value. */
     default Form form() {
         return Form.ONE;
     }

@@ -35,19 +35,19 @@ final class FlagTypes {
     static final FlagType<Long> INTEGER = text -> number(text, "0|-?[1-9][0-9]*");
 
     /** A duration such as {@code 1h30m} or {@code 100ms}; validated, but kept as text. */
-    static final FlagType<String> DURATION = written(
+    static final FlagType<String> DURATION = withForm(
             Form.DURATION,
             text -> Durations.parse(text).map(_ -> text).orElseThrow(() -> new InvalidValueException("parse error")));
 
     /** A boolean in any spelling that etcd accepts; the flag without a value means true. */
-    static final FlagType<Boolean> SWITCH = written(Form.SWITCH, text -> switch (text) {
+    static final FlagType<Boolean> SWITCH = withForm(Form.SWITCH, text -> switch (text) {
         case "1", "t", "T", "true", "TRUE", "True" -> true;
         case "0", "f", "F", "false", "FALSE", "False" -> false;
         default -> throw new InvalidValueException("parse error");
     });
 
     /** Comma-separated URLs, sorted and deduplicated; empty means that none was given. */
-    static final FlagType<List<NodeUrl>> URLS = written(Form.LIST, text -> {
+    static final FlagType<List<NodeUrl>> URLS = withForm(Form.LIST, text -> {
         var urls = new TreeSet<NodeUrl>();
         for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             urls.add(NodeUrl.parse(part));
@@ -56,7 +56,7 @@ final class FlagTypes {
     });
 
     /** Comma-separated words, deduplicated, in the given order; empty means {@code *}. */
-    static final FlagType<List<String>> WORDS = written(
+    static final FlagType<List<String>> WORDS = withForm(
             Form.LIST,
             text -> text.isEmpty()
                     ? List.of("*")
@@ -67,16 +67,16 @@ final class FlagTypes {
 
     /** Comma-separated words, neither trimmed nor deduplicated. */
     static final FlagType<List<String>> NAMES =
-            written(Form.LIST, text -> text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
+            withForm(Form.LIST, text -> text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
 
     /** A boolean flag that accepts any value, because it has no effect. */
-    static final FlagType<String> ANY_SWITCH = written(Form.SWITCH, text -> text);
+    static final FlagType<String> ANY_SWITCH = withForm(Form.SWITCH, text -> text);
 
     /**
      * {@code *}, or comma-separated web origins (scheme, host and optional port). Converted to lower case, as browsers
      * send them.
      */
-    static final FlagType<List<String>> ORIGINS = written(Form.LIST, text -> {
+    static final FlagType<List<String>> ORIGINS = withForm(Form.LIST, text -> {
         var origins = new ArrayList<String>();
         for (String word : WORDS.parse(text)) {
             origins.add(origin(word.toLowerCase(Locale.ROOT)));
@@ -119,7 +119,7 @@ final class FlagTypes {
 
     private FlagTypes() {}
 
-    private static <T> FlagType<T> written(Form form, FlagType<T> type) {
+    private static <T> FlagType<T> withForm(Form form, FlagType<T> type) {
         return new Described<>(type, form, false);
     }
 

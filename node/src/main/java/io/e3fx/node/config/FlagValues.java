@@ -47,7 +47,7 @@ final class FlagValues {
         return warnings;
     }
 
-    /** The flags that were given, in their order. */
+    /** Returns the flags that were set, in the order of their first occurrence. */
     Set<Flag<?>> flags() {
         return given.keySet();
     }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The table of all flags. Supported flags are defined here and in {@link V3Flags}, {@link ClientFlags} and {@link
- * TlsFlags}; unsupported flags are in {@link OtherFlags} and {@link OtherVersions}.
+ * The table of all flags. Supported flags are defined here and in {@link ClusterFlags}, {@link V3Flags},
+ * {@link ClientFlags} and {@link TlsFlags}; unsupported flags are in {@link OtherFlags} and {@link OtherVersions}.
  */
 final class Flags {
     static final Flag<String> NAME = used("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");

@@ -60,7 +60,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
     private LinkedHashMap<String, List<NodeUrl>> withLocal() throws ConfigException {
         var members = parse();
         if (!members.containsKey(localName)) {
-            throw ConfigException.bootstrap(
+            throw ConfigException.plain(
                     "couldn't find local name " + FlagTexts.quote(localName) + " in the initial cluster configuration");
         }
         return members;
@@ -78,7 +78,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
             try {
                 members.computeIfAbsent(name, _ -> new ArrayList<>()).add(NodeUrl.parse(url));
             } catch (InvalidValueException e) {
-                throw ConfigException.bootstrap("error setting up initial cluster: " + e.getMessage());
+                throw ConfigException.plain("error setting up initial cluster: " + e.getMessage());
             }
         }
         members.replaceAll((_, urls) -> urls.stream().sorted().toList());
@@ -90,7 +90,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
         for (List<NodeUrl> urls : members.values()) {
             for (NodeUrl url : urls) {
                 if (!seen.add(url)) {
-                    throw ConfigException.bootstrap("initial cluster " + list(members) + " has duplicate url");
+                    throw ConfigException.plain("initial cluster " + list(members) + " has duplicate url");
                 }
             }
         }
@@ -100,7 +100,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
         for (List<NodeUrl> urls : members.values()) {
             for (NodeUrl url : urls) {
                 if (url.scheme() != scheme) {
-                    throw ConfigException.bootstrap(
+                    throw ConfigException.plain(
                             ("--initial-cluster has %s, but --listen-peer-urls has %s: either all members use"
                                             + " peer TLS, or none does")
                                     .formatted(url, scheme.text()));
@@ -113,7 +113,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
         List<NodeUrl> onlyInCluster =
                 own.stream().filter(url -> !advertised.contains(url)).toList();
         if (!onlyInCluster.isEmpty()) {
-            throw ConfigException.bootstrap("--initial-cluster has "
+            throw ConfigException.plain("--initial-cluster has "
                     + list(Map.of(localName, onlyInCluster))
                     + " but missing from --initial-advertise-peer-urls="
                     + FlagTexts.list(advertised));
@@ -121,7 +121,7 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
         List<NodeUrl> onlyAdvertised =
                 advertised.stream().filter(url -> !own.contains(url)).toList();
         if (!onlyAdvertised.isEmpty()) {
-            throw ConfigException.bootstrap("--initial-advertise-peer-urls has "
+            throw ConfigException.plain("--initial-advertise-peer-urls has "
                     + FlagTexts.list(onlyAdvertised)
                     + " but missing from --initial-cluster="
                     + list(Map.of(localName, own)));

@@ -57,7 +57,7 @@ public sealed interface Invocation {
         return new Run(ConfigAssembly.assemble(loaded.settings()), warnings);
     }
 
-    /** Rejects a flag that would take the next argument as its value. */
+    /** Checks that each argument is a complete flag, such as {@code --name=x}, and needs no separate value argument. */
     static void requireSelfContained(List<String> words) throws ConfigException {
         for (String word : words) {
             var _ = CommandLine.read(List.of(word));

@@ -218,7 +218,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         INFO,
         /** Problems that an operator should look at. */
         WARN,
-        /** Failures that end the process. */
+        /** Errors, including those that end the process. */
         ERROR
     }
 

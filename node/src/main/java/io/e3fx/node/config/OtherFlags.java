@@ -6,9 +6,9 @@ import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.util.List;
 
 /**
- * The etcd flags that have no effect here. Flags for security or membership are rejected, so that users do
- * not rely on them. Tuning flags are accepted with a warning, so that existing command lines work. {@link
- * OtherVersions} has harmless flags that etcd 3.4 lacks. To implement a flag, move it to {@link Flags} and read it in
+ * The etcd flags that have no effect here. Flags that enable discovery or proxy mode are rejected, so that users do not
+ * rely on them. The others are accepted with a warning, so that existing command lines work. {@link OtherVersions} has
+ * harmless flags that etcd 3.4 lacks. To implement a flag, move it to {@link Flags} and read it in
  * {@link ConfigAssembly}.
  */
 final class OtherFlags {
@@ -28,7 +28,7 @@ final class OtherFlags {
     private static final Treatment ELECTION = new WithoutEffect("this member uses a different election implementation");
     private static final Treatment LOGGING = new WithoutEffect("the only log format is plain text");
 
-    /** The logger; only its name is checked. */
+    /** Has no effect, but {@link LogAssembly} still rejects the logger names that etcd rejects. */
     static final Flag<String> LOGGER = new Flag<>("logger", FlagTypes.TEXT, "capnslog", LOGGING);
 
     private static final Treatment METRICS =

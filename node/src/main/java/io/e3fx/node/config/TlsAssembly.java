@@ -73,8 +73,8 @@ final class TlsAssembly {
                 certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings), outgoing));
     }
 
-    /** Whether there is a certificate for clients, given or self-signed. */
-    static boolean hasClientCertificate(FlagValues settings) {
+    /** Returns whether the client listeners have a server certificate, either configured or self-signed. */
+    static boolean hasServerCertificate(FlagValues settings) {
         return settings.value(TlsFlags.AUTO_TLS)
                 || (isGiven(settings.value(TlsFlags.CERT_FILE)) && isGiven(settings.value(TlsFlags.KEY_FILE)));
     }

@@ -89,7 +89,7 @@ final class V3Flags {
                 progressInterval(settings));
     }
 
-    /** As in etcd, an interval that is not positive means the default. */
+    /** Returns the progress notification interval. As in etcd, a value that is not positive selects the default. */
     private static Duration progressInterval(FlagValues settings) {
         Flag<String> flag = settings.isGiven(PROGRESS_INTERVAL) ? PROGRESS_INTERVAL : EXPERIMENTAL_PROGRESS_INTERVAL;
         Duration interval = period(settings.value(flag))

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * A fault that a member's clients feel.
+ * A fault injected into client traffic.
  *
- * @param prefix limits the fault to these keys; if empty, requests without keys are affected too
+ * @param prefix limits the fault to keys with this prefix; if empty, requests without keys are affected too
  * @param delay zero unless the kind is {@link Kind#DELAY}
  */
 public record ClientFault(Kind kind, String prefix, Duration delay) {
-    /** See docs/test-your-program.md. */
+    /** The kinds of client faults, which docs/test-your-program.md describes. */
     public enum Kind {
         LOSE_RESPONSES,
         DELAY,

@@ -70,13 +70,14 @@ public final class ClientFaults {
                 .toList();
     }
 
-    /** Whether no call is affected now; cheap enough for every request. */
+    /** Returns true if no fault is active. Cheap enough to call for every request. */
     public boolean isIdle() {
         return faults.isEmpty() && pendingCuts.get() == 0;
     }
 
     /**
-     * Returns a hold if a fault of this kind affects a call. It lasts as long as the fault, or at most for the longest delay.
+     * Returns a hold if a fault of this kind affects a call. The hold completes when the fault ends or, for a delay
+     * fault, when the longest matching delay has elapsed.
      *
      * @param touches whether the call concerns keys with a given prefix; called on any thread
      */
@@ -104,13 +105,16 @@ public final class ClientFaults {
                 .filter(fault -> fault.kind() == kind && (fault.prefix().isEmpty() || touches.test(fault.prefix())));
     }
 
-    /** Returns a hold that lasts until watches are cut. */
+    /** Returns a hold that completes the next time that {@link #cutWatchesAfter} ends the watch streams. */
     public CompletableFuture<Void> nextCut() {
         int before = cuts.get();
         return holdWhile(() -> cuts.get() == before);
     }
 
-    /** Stalls all watches while {@code work} runs, so that they miss its revisions, and cuts them if it succeeds. */
+    /**
+     * Stalls all watches while {@code work} runs, so that they miss the revisions that it creates. If the work
+     * succeeds, ends all v3 watch streams.
+     */
     public <T> CompletableFuture<T> cutWatchesAfter(Supplier<CompletableFuture<T>> work) {
         pendingCuts.incrementAndGet();
         return work.get().whenComplete((_, failure) -> {

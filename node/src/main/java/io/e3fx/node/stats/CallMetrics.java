@@ -65,18 +65,18 @@ public final class CallMetrics {
         private final String type;
         private final String service;
         private final String name;
-        private final CounterDataPoint alreadyStarted;
+        private final CounterDataPoint startedCalls;
 
         private Method(String type, String service, String name) {
             this.type = type;
             this.service = service;
             this.name = name;
-            this.alreadyStarted = started.labelValues(type, service, name);
+            this.startedCalls = started.labelValues(type, service, name);
         }
 
         /** Records the start of a call. */
-        public void startedAt() {
-            alreadyStarted.inc();
+        public void started() {
+            startedCalls.inc();
         }
 
         /** Records the size of a request message. */

@@ -16,8 +16,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * What one client has done. Thread-safe. A request holds the lock once, for a few additions, and allocates only if it
- * enters a top list or is its method's first in a second.
+ * The request statistics of one client. Thread-safe. Recording a request takes the lock once, briefly. It allocates
+ * only for a request that is among the slowest or largest, or is the first of its method in the current second.
  */
 final class ClientActivity {
     static final long UNTIMED = -1;
@@ -50,7 +50,7 @@ final class ClientActivity {
         }
     }
 
-    /** Counts a watch, and returns whether it is also listed. */
+    /** Counts a watch, and adds its keys to the reported list unless that is full. Returns whether they were added. */
     synchronized boolean addWatch(RecordedKeys keys) {
         watches++;
         return listedWatches.size() < MAX_LISTED_WATCHES && listedWatches.add(keys);
@@ -99,7 +99,7 @@ final class ClientActivity {
                                 .toList());
     }
 
-    /** The totals of a method, and a ring with one slot per second for its rates. */
+    /** The totals of one method, and a ring buffer with one slot per second for computing its rates. */
     private static final class Method {
         private final long[] slotSecond = new long[RATE_SECONDS + 1];
         private final long[] slotRequests = new long[RATE_SECONDS + 1];
@@ -132,7 +132,7 @@ final class ClientActivity {
             }
         }
 
-        /** Omits the current second, which is incomplete. */
+        /** Returns the average per second, omitting the current second, which is incomplete. */
         private double rate(long[] slots, long second) {
             long sum = 0;
             for (int slot = 0; slot < slots.length; slot++) {
@@ -167,7 +167,7 @@ final class ClientActivity {
         }
     }
 
-    /** The top requests of the current and the previous minute. */
+    /** The requests of the current and the previous minute that rank highest by one measure: latency or size. */
     private static final class Top {
         private final ToLongFunction<Sample> measure;
         private final Queue<Sample> current;
@@ -196,7 +196,8 @@ final class ClientActivity {
         }
 
         private void advance(long now) {
-            // A caller reads the clock before it takes the lock, so it may still be in the previous minute.
+            // Ignore a time in the previous minute: callers read the clock before they take the lock, so times may
+            // arrive out of order.
             if (now != minute && now != minute - 1) {
                 previous = now == minute + 1 ? List.copyOf(current) : List.of();
                 current.clear();

@@ -15,7 +15,7 @@ public final class ClientStats {
     static final int MAX_CLIENTS = 128;
     private static final int MAX_NAME_CHARS = 200;
 
-    /** Counts the clients beyond the limit. */
+    /** The shared entry under which all clients beyond {@link #MAX_CLIENTS} are counted. */
     private static final Id OTHERS = new Id(new Origin(null, "(other clients)"), "");
 
     /**
@@ -75,7 +75,7 @@ public final class ClientStats {
         return clients.computeIfAbsent(clients.size() < MAX_CLIENTS ? id : OTHERS, _ -> new ClientActivity(second));
     }
 
-    /** Returns the admin API's document (docs/administration.md). */
+    /** Returns the response body of {@code /e3fx/v1/admin/clients} (docs/administration.md). */
     public JsonObject report(LongPredicate leaseExists) {
         long second = second();
         return JsonObject.EMPTY.with(

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * ({@code /v2/stats/leader}). Thread-safe.
  */
 public final class FollowerStats {
-    /** Entries are never removed, because a process only ever has a few followers. */
+    /** The counters by member ID. Entries are never removed, because a member only ever has a few followers. */
     private final Map<String, Counters> byFollower = new ConcurrentHashMap<>();
 
     /**

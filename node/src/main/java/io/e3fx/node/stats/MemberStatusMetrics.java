@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** {@link MemberStatus} as metrics. */
+/** Converts a {@link MemberStatus} to Prometheus metrics. */
 final class MemberStatusMetrics {
     private final List<MetricSnapshot> all = new ArrayList<>();
 

@@ -19,7 +19,7 @@ public final class PeerMetrics {
     private final Counter receivedBytes;
     private final Counter failures;
 
-    /** Entries are never removed, because a process only ever has a few peers. */
+    /** The metrics by member ID. Entries are never removed, because a member only ever has a few peers. */
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
 
     private record Peer(

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records one request or stream for {@link ClientStats}. Counts stay here until {@link #flush} or {@link #end}, when
- * the user is known. Used serially, except for {@link #authenticated}.
+ * Records one request or stream for {@link ClientStats}. Counts are buffered until {@link #flush} or {@link #end},
+ * because the user is not yet known when the call starts. Used serially, except for {@link #authenticated}.
  */
 public final class RecordedCall {
     private final ClientStats stats;
@@ -40,7 +40,7 @@ public final class RecordedCall {
         this.method = method;
     }
 
-    /** Names the user, whose credentials must have been verified. */
+    /** Sets the user, whose credentials must have been verified. */
     public void authenticated(String name) {
         user = name;
     }
@@ -62,7 +62,7 @@ public final class RecordedCall {
         client().addLease(id);
     }
 
-    /** Records a watch on the keys that were described last. */
+    /** Records a watch on the keys that were last passed to {@link #describe}. */
     public void watchOpened(long id) {
         if (watches == null) {
             watches = new Watches(client());

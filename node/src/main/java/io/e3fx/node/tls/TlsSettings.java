@@ -30,18 +30,14 @@ public record TlsSettings(
         this(certificate, key, clients, cipherSuites, versions, Optional.empty());
     }
 
-    /**
-     * A certificate and its private key, both in PEM.
-     *
-     * @param certificate the certificate and its intermediates
-     * @param key the private key
-     */
+    /** The PEM files of a certificate, with its intermediates, and of its private key. */
     public record KeyPair(Path certificate, Path key) {}
 
     /**
-     * Client verification settings.
+     * Settings for verifying client certificates. On a peer port, they also apply to the other members' server
+     * certificates.
      *
-     * @param certificates whether clients must present a certificate; the other components apply only if they must
+     * @param certificates whether clients must present a certificate
      * @param trustedCas the CA certificates in PEM; empty to use the system CAs
      * @param revoked a CRL in PEM or DER
      * @param allowed the name that a client certificate must have

@@ -18,7 +18,7 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs and verifies by an algorithm of RFC 7518, section 3, or by EdDSA. Immutable. */
+/** Signs and verifies JSON web tokens with EdDSA or an algorithm from RFC 7518, section 3. Immutable. */
 public sealed interface TokenSigner {
     /** The signature; empty if there is no private key. */
     Optional<byte[]> sign(byte[] content) throws GeneralSecurityException;
@@ -78,7 +78,7 @@ public sealed interface TokenSigner {
     }
 
     /**
-     * A key pair.
+     * Signs with a private key and verifies with its public key.
      *
      * @param method such as RS256
      * @param verifying the public key

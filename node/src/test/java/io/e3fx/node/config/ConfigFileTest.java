@@ -145,7 +145,7 @@ class ConfigFileTest {
                 """,
                 "socket-options: {reuse-port: true}"
             })
-    void ignoresKeysFromSamplesOfOtherVersions(String lines) throws Exception {
+    void acceptsKeysFromSampleFilesOfOtherEtcdVersions(String lines) throws Exception {
         assertThat(run(lines).config()).isEqualTo(run("", Map.of()).config());
     }
 

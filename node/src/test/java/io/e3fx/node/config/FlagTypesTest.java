@@ -19,7 +19,7 @@ class FlagTypesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " 1", "1 ", "+1", "-1", "01", "0x10", "1_000", "1e3", "٣"})
-    void countIsPlainDecimal(String text) {
+    void countRejectsAnythingButPlainDecimalDigits(String text) {
         assertThatThrownBy(() -> FlagTypes.COUNT.parse(text)).hasMessage("parse error");
     }
 
@@ -32,13 +32,13 @@ class FlagTypesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "5s", "1h30m", "1.5h", ".5s", "100ms", "-1s", "1m0s"})
-    void durationHasUnits(String text) throws Exception {
+    void acceptsGoDurationSyntax(String text) throws Exception {
         assertThat(FlagTypes.DURATION.parse(text)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "s", ".s", "5 s", "5d", "1h30"})
-    void rejectsDurationWithoutUnit(String text) {
+    void rejectsMalformedDuration(String text) {
         assertThatThrownBy(() -> FlagTypes.DURATION.parse(text)).hasMessage("parse error");
     }
 

@@ -36,7 +36,7 @@ class FlagsTest {
     }
 
     @Test
-    void helpListsEffectiveFlagsWithDefaults() {
+    void helpListsSupportedFlagsWithDefaults() {
         for (Flag<?> flag : Flags.ALL) {
             String line = "\n  --" + flag.name() + " '" + flag.defaultText() + "'\n";
             assertThat(Usage.help().contains(line)).as(flag.name()).isEqualTo(flag.treatment() instanceof Used);
@@ -44,7 +44,7 @@ class FlagsTest {
     }
 
     @Test
-    void helpFitsIntoAWideTerminal() {
+    void helpFitsIn120Columns() {
         assertThat(Usage.help().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     }
 

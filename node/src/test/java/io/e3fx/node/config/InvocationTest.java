@@ -114,7 +114,7 @@ class InvocationTest {
     }
 
     @Test
-    void legacyCaFileFlagsRequireClientCertificates() throws Exception {
+    void legacyCaFileSettingsAreAliasesOfTrustedCaFile() throws Exception {
         List<String> secure = List.of(
                 "--listen-client-urls=https://localhost:1",
                 "--advertise-client-urls=https://localhost:1",
@@ -138,7 +138,7 @@ class InvocationTest {
     }
 
     @Test
-    void mapsEveryFlagToConfig() throws Exception {
+    void mapsFlagsToConfig() throws Exception {
         var expected = new NodeConfig(
                 "etcd2",
                 new Urls(

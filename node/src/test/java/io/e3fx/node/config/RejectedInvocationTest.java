@@ -96,7 +96,7 @@ class RejectedInvocationTest {
                 "--initial-advertise-peer-urls http://:2381 | --initial-advertise-peer-urls \"http://:2381\" must be \"host:port\" (unexpected empty host (http://:2381)).",
                 "--advertise-client-urls http://:1 | --advertise-client-urls \"http://:1\" must be \"host:port\" (unexpected empty host (http://:1))."
             })
-    void conflictingFlagsExitWithStatus1(String words, String reason) {
+    void invalidOrConflictingSettingsExitWithStatus1(String words, String reason) {
         var rejected = rejected(words.split(" "));
 
         assertThat(rejected.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");

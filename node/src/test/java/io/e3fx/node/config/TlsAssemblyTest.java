@@ -27,7 +27,7 @@ class TlsAssemblyTest {
             List.of("--listen-peer-urls=https://127.0.0.1:3", "--initial-advertise-peer-urls=https://h:3");
 
     @Test
-    void mapsEveryClientFlag() throws Exception {
+    void mapsClientFlagsToTlsSettings() throws Exception {
         assertThat(tls(
                         "--cert-file=c.pem",
                         "--key-file=k.pem",
@@ -118,7 +118,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void mapsEveryPeerFlag() throws Exception {
+    void mapsPeerFlagsToTlsSettings() throws Exception {
         assertThat(run(Stream.concat(
                                 PEER_HTTPS.stream(),
                                 Stream.of(

@@ -28,7 +28,7 @@ class ClientStatsTest {
     }
 
     @Test
-    void keepsTheTenLargestRequestsOfTwoMinutes() {
+    void keepsTenLargestRequestsOfCurrentAndPreviousMinute() {
         for (int i = 0; i < 100; i++) {
             request("a", i * 37 % 100);
         }
@@ -63,7 +63,7 @@ class ClientStatsTest {
     }
 
     @Test
-    void boundsWatchesLeasesAndKeys() {
+    void limitsListedWatchesLeasesAndKeyLength() {
         RecordedCall call = begin("a");
         call.describe("Watch", () -> RecordedKeys.of(ByteBuffer.allocate(5000), ByteBuffer.allocate(0), false));
         for (int id = 0; id < 2000; id++) {

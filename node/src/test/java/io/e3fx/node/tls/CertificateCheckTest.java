@@ -25,7 +25,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void usesSystemCasByDefault() throws Exception {
+    void rejectsPrivateCaUnlessConfiguredAsTrusted() throws Exception {
         var clients = new Clients(Certificates.REQUIRED, Optional.empty(), Optional.empty(), new AllowedName.Any());
         ServerTls tls = ServerTls.open(TestTls.files("ec", clients));
 

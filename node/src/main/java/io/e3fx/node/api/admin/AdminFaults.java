@@ -39,7 +39,7 @@ final class AdminFaults {
 
     private final StoreFaults store;
 
-    /** The latest faults that have no duration, for the app's timeline. */
+    /** The most recent one-time faults, such as disconnects, which the app shows in its timeline. */
     private final Queue<JsonObject> past = new ConcurrentLinkedQueue<>();
 
     AdminFaults(Optional<FaultInjection> injection, StoreFaults store) {
@@ -169,7 +169,10 @@ final class AdminFaults {
         }
     }
 
-    /** Rejects unknown parameters, because a misspelt limit would otherwise expire all leases. */
+    /**
+     * Parses a client fault. Rejects unknown parameters, because ignoring a misspelt {@code lease} or {@code prefix}
+     * would expire all leases.
+     */
     private static ClientFault clientFault(RequestParameters form) throws BadRequestException {
         List<String> kinds =
                 Stream.of(ClientFault.Kind.values()).map(ClientFault.Kind::text).toList();

@@ -18,7 +18,7 @@ public final class AdminGuard {
     /** Authenticates users who may administer the member. */
     @FunctionalInterface
     public interface Users {
-        /** Runs {@code granted} if the caller's name and password are valid; otherwise responds with 401. */
+        /** Runs {@code granted} if the request has a root user's name and password; otherwise responds with 401. */
         void require(ServerExchange exchange, Runnable granted);
     }
 
@@ -43,7 +43,10 @@ public final class AdminGuard {
         }
     }
 
-    /** Rejects root users too, so that the root user of one API cannot take over the other. */
+    /**
+     * Runs {@code granted} only if the request has the admin token. Root users are rejected, so that the root user of
+     * one API (v2 or v3) cannot gain control of the other.
+     */
     void requireToken(ServerExchange exchange, Runnable granted) {
         if (token.isPresentedBy(exchange)) {
             granted.run();

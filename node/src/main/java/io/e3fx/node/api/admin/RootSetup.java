@@ -79,7 +79,10 @@ final class RootSetup {
         }
     }
 
-    /** Keeps the current hash if it matches, because a new one would invalidate tokens and fail logins in flight. */
+    /**
+     * Hashes the password. Reuses root's current hash if it matches, because a new hash would invalidate tokens and
+     * fail logins in flight.
+     */
     private CompletableFuture<String> hash(byte[] password) {
         Optional<String> current =
                 state().v3Auth().user(ROOT).flatMap(V3User::password).map(V3PasswordHash::text);
@@ -90,7 +93,10 @@ final class RootSetup {
                         : bcrypt.hash(password, Bcrypt.DEFAULT_COST, hash -> hash));
     }
 
-    /** A step that is already done is rejected, so only the resulting state tells whether the setup has succeeded. */
+    /**
+     * Proposes the auth changes and yields whether the setup is complete. Checks the resulting state instead of each
+     * outcome, because the store also rejects a change that is already in effect.
+     */
     private CompletableFuture<Boolean> apply(String hash) {
         if (isDone(state(), hash)) {
             return CompletableFuture.completedFuture(true);

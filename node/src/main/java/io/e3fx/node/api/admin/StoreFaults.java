@@ -18,17 +18,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Gatherers;
 
-/** The faults that change the cluster's v3 store. Each returns a description of what it did. */
+/** Injects the faults that change the cluster's v3 store. Each method yields a description of what it did. */
 record StoreFaults(ServedMember member) {
     private static final int MAX_LEASES_PER_ENTRY = 1000;
 
     /**
-     * Compacts all history. A watch that is up to date resumes at the next revision, which must be older than the
-     * compacted one. So this first adds two revisions, by creating and deleting a key.
+     * Compacts all history, so that every watch fails when it resumes. An up-to-date watch resumes at the next
+     * revision, so this method first adds two revisions, by creating and deleting a key, and compacts past it.
      */
     CompletableFuture<String> compact() {
         ByteString key = ByteString.of("/_e3fx/compact/" + UUID.randomUUID());
-        // Proposed together, so that the key is deleted even if the outcome of the put is unknown.
+        // Propose both requests at once, so that the key is deleted even if the outcome of the put is unknown.
         return propose(new V3Request.Put(key, ByteString.EMPTY, 0, Set.of()))
                 .thenCombine(
                         propose(new V3Request.DeleteRange(KeyRange.of(key), Set.of())),
@@ -37,7 +37,9 @@ record StoreFaults(ServedMember member) {
                         .thenApply(_ -> "watches cut, history compacted to revision " + revision));
     }
 
-    /** Expires the given lease or all leases; with a prefix, only those that have such a key. */
+    /**
+     * Expires the given lease, or all leases. A non-empty prefix selects only leases that have a key with that prefix.
+     */
     CompletableFuture<String> expireLeases(Optional<Long> id, String prefix, Executor pool) {
         return member.consensus()
                 .readBarrier()

@@ -23,7 +23,6 @@ public final class BodyMemory {
         return false;
     }
 
-    /** Releases reserved bytes. */
     public void release(long reserved) {
         held.addAndGet(-reserved);
     }

@@ -48,7 +48,7 @@ public final class GoSyntax {
         }
     }
 
-    /** Iterative, so that deeply nested input cannot overflow the stack. */
+    /** Reads one complete value. Uses no recursion, so that deeply nested input cannot overflow the stack. */
     private void firstValue() throws SyntaxException {
         StringBuilder open = new StringBuilder();
         do {

@@ -19,7 +19,7 @@ final class PercentEncoding {
         StringBuilder encoded = new StringBuilder(path.length() + 16);
         for (int i = 0; i < path.length(); i++) {
             char octet = path.charAt(i);
-            if (staysInPath(octet)) {
+            if (needsNoEscape(octet)) {
                 encoded.append(octet);
             } else {
                 encoded.append("%%%02X".formatted((int) octet));
@@ -28,7 +28,7 @@ final class PercentEncoding {
         return encoded.toString();
     }
 
-    private static boolean staysInPath(char octet) {
+    private static boolean needsNoEscape(char octet) {
         return (octet >= 'a' && octet <= 'z')
                 || (octet >= 'A' && octet <= 'Z')
                 || (octet >= '0' && octet <= '9')

@@ -37,7 +37,11 @@ public record Resources(
                 faults);
     }
 
-    /** Returns the faults that may affect a request and, unless it is exempt, exposes its connection to them. */
+    /**
+     * Returns the faults that may affect a request, and marks its connection to be closed by a disconnect fault.
+     * Returns empty, and marks nothing, if fault injection is disabled or the request comes from the launcher or the
+     * app.
+     */
     public Optional<ClientFaults> faultsFor(Request request) {
         if (faults.isEmpty() || MONITOR.equals(request.getHeaders().get(HttpHeader.USER_AGENT))) {
             return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param consensus commits writes and serves reads
  * @param administration operations beyond etcd's API, and the Raft status
- * @param readiness until the member is ready, only the version, health, metrics and admin endpoints respond
+ * @param readiness v2 and v3 requests wait until the member is ready; monitoring and admin requests do not
  * @param clock timestamps requests
  * @param passwordThreads creates the threads of {@code Bcrypt}
  */

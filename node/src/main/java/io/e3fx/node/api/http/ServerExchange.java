@@ -77,12 +77,12 @@ public final class ServerExchange {
                 request.getHeaders().get(HttpHeader.USER_AGENT));
     }
 
-    /** Attributes this request to its client. */
+    /** Starts recording this request in the per-client statistics. */
     public void recordIn(ClientStats clients, String method) {
         callback.record(clients.begin(origin(request), method));
     }
 
-    /** The record of this request; empty without {@link #recordIn}. */
+    /** Returns this request's statistics recorder, or empty if {@link #recordIn} was not called. */
     public Optional<RecordedCall> recorded() {
         return callback.recorded();
     }
@@ -123,7 +123,11 @@ public final class ServerExchange {
         return ClientEndPoint.closeExposed(request);
     }
 
-    /** Runs {@code rest} once the hold of an injected fault has ended, if there is one, or the client has disconnected. */
+    /**
+     * Runs {@code rest} when an injected fault releases the request or the client disconnects.
+     *
+     * @param hold completes when the fault releases the request; if empty, {@code rest} runs immediately
+     */
     public void after(Optional<CompletableFuture<Void>> hold, Runnable rest) {
         if (hold.isEmpty()) {
             rest.run();
@@ -176,8 +180,8 @@ public final class ServerExchange {
      */
     public void respondLarge(ContentType contentType, ByteBuffer first, Supplier<Piece> rest) {
         headers().add(contentType.field());
-        LongAnswer respond = new LongAnswer(response, rest, resources.pool(), callback);
-        UnreadBody.drain(request, response, () -> respond.start(first));
+        LargeResponse writer = new LargeResponse(response, rest, resources.pool(), callback);
+        UnreadBody.drain(request, response, () -> writer.start(first));
     }
 
     /**

@@ -36,7 +36,12 @@ public final class StreamingResponse {
         this.threads = threads;
     }
 
-    /** Sends the headers and starts streaming. No piece is sent while {@code holds} returns the hold of an injected fault. */
+    /**
+     * Sends the headers and starts streaming.
+     *
+     * @param holds called before each piece; while an injected fault stalls the response, returns a future that
+     *     completes when the fault ends
+     */
     public void begin(ContentType contentType, Source pieces, Supplier<Optional<CompletableFuture<Void>>> holds) {
         stall = holds;
         source = pieces;

@@ -10,7 +10,8 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records a request and its latency when the response is complete. Requests whose client disconnected are not recorded.
+ * Records a request in the HTTP metrics and the per-client statistics when its response ends. The metrics omit requests
+ * whose client disconnected.
  */
 public final class TimedResponse extends Callback.Nested {
     private final HttpMetrics metrics;
@@ -30,7 +31,10 @@ public final class TimedResponse extends Callback.Nested {
         this.response = response;
     }
 
-    /** Excludes a request that waits for events, because its latency is meaningless. */
+    /**
+     * Excludes this request from the HTTP metrics. Used for requests that wait for events, whose latency is
+     * meaningless.
+     */
     public void exclude() {
         isExcluded = true;
     }

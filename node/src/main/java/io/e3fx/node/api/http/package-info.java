@@ -1,7 +1,7 @@
 /**
  * The HTTP layer shared by a member's APIs: connections, requests, responses and protection from foreign web pages.
- * This is the only package that depends on Jetty; an {@link io.e3fx.node.api.http.Api} sees only {@link
- * io.e3fx.node.api.http.ServerExchange}.
+ * Only this package and its subpackages depend on Jetty; an {@link io.e3fx.node.api.http.Api} sees only
+ * {@link io.e3fx.node.api.http.ServerExchange}.
  *
  * <p>Methods that clients call over gRPC or its JSON gateway are {@link io.e3fx.node.api.http.rpc.Rpc}s.
  *

@@ -13,7 +13,7 @@ public final class MetricsApi implements Api {
     private final MetricsEndpoint metrics;
     private final DebugVars debugVars;
 
-    /** The suppliers give the current numbers of watchers. */
+    /** Creates the API. The suppliers return the current numbers of v2 and v3 watchers. */
     public MetricsApi(ServedMember member, IntSupplier v2Watchers, IntSupplier v3Watchers) {
         version = new VersionEndpoint(member.consensus());
         health = new HealthEndpoints(member);

@@ -17,6 +17,5 @@ interface AuthCollection {
     /** Creates or updates a user or role from the request body. */
     void put(ServerExchange exchange, String name, byte[] body);
 
-    /** Deletes a user or role. */
     void delete(ServerExchange exchange, String name);
 }

@@ -9,10 +9,7 @@ import io.e3fx.node.v2.V2Condition;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Converts a write request into a command (v2 API, api.md; recorded case create-ignores-compare and the "compare"
- * group).
- */
+/** Converts a write request into a command (recorded case create-ignores-compare and the "compare" group). */
 final class KeyCommandParser {
     private KeyCommandParser() {}
 

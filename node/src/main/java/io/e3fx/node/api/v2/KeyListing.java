@@ -122,7 +122,7 @@ final class KeyListing implements Document {
     }
 
     private void end(JsonBytes out, TreeNode ended) {
-        // The root has neither key nor indexes (recorded case root-empty and its siblings).
+        // The root has neither a key nor indexes, as in etcd.
         if (keyText.length() > 0) {
             KeyJson.indexes(out, ended.modifiedIndex(), ended.createdIndex());
         }

@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v2/keys}: reads, writes and watches of keys (v2 API, api.md). Thread-safe; nothing here blocks. */
+/** {@code /v2/keys}: reads, writes and watches of keys. Thread-safe and non-blocking. */
 final class KeysEndpoint {
     static final String PREFIX = "/v2/keys";
     private static final String ALLOWED = "HEAD,GET,PUT,POST,DELETE";
@@ -110,7 +110,7 @@ final class KeysEndpoint {
                 parameters.isRecursive() ? AccessRequest.Depth.RECURSIVE : AccessRequest.Depth.NODE);
     }
 
-    /** Returns the hold of an injected fault that affects the request. */
+    /** If an injected fault of this kind affects the request, returns a future that completes when it may continue. */
     static Optional<CompletableFuture<Void>> hold(
             ClientFault.Kind kind, ServerExchange exchange, KeyParameters parameters) {
         return exchange.faults()
@@ -144,7 +144,10 @@ final class KeysEndpoint {
         return KeyPath.parse(target.bytesAfter(PREFIX));
     }
 
-    /** Records the key, or a directory as a prefix. The query is never recorded, because it may contain a value. */
+    /**
+     * Records the request's key in the per-client statistics; a directory is recorded as a prefix range. The query is
+     * never recorded, because it may contain a value.
+     */
     private static void describe(ServerExchange exchange, String method, boolean isDirectory) {
         exchange.recorded()
                 .ifPresent(call -> call.describe(method, () -> {

@@ -22,10 +22,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * {@code /v2/members}: the members of the cluster and their leader (v2 API, members_api.md). Thread-safe; nothing here
- * blocks.
- */
+/** {@code /v2/members}: the members of the cluster and their leader. Thread-safe and non-blocking. */
 final class MembersEndpoint {
     static final String PREFIX = "/v2/members";
     private static final String ALLOWED = "GET,POST,DELETE,PUT";

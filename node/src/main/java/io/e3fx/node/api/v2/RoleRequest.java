@@ -32,10 +32,10 @@ record RoleRequest(
 
     /** Returns whether the request updates an existing role instead of creating one. */
     boolean isUpdate() {
-        return isSome(grant) || isSome(revoke);
+        return isNonEmpty(grant) || isNonEmpty(revoke);
     }
 
-    private static boolean isSome(Optional<V2Permissions> permissions) {
+    private static boolean isNonEmpty(Optional<V2Permissions> permissions) {
         return permissions.isPresent() && !permissions.get().isEmpty();
     }
 

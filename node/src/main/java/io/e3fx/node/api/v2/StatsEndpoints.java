@@ -22,7 +22,7 @@ import java.time.InstantSource;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** {@code /v2/stats}: the counters of this member (v2 API, other_apis.md). Thread-safe. */
+/** {@code /v2/stats}: the statistics of this member. Thread-safe. */
 final class StatsEndpoints {
     private final ServedMember.Self self;
     private final Consensus consensus;
@@ -68,7 +68,7 @@ final class StatsEndpoints {
             exchange.respondMessage(403, "not current leader");
             return;
         }
-        // Sorted, because Go writes a map in key order.
+        // Sort the followers by ID, because etcd's JSON encoder writes maps in key order.
         SequencedMap<String, Object> followers = new TreeMap<>();
         for (ClusterMember member : consensus.applied().state().membership().members()) {
             if (!member.id().equals(self.id())) {
@@ -112,7 +112,7 @@ final class StatsEndpoints {
         exchange.respondJson(200, json);
     }
 
-    /** A rate of zero is omitted. */
+    /** Returns the traffic fields for one direction, omitting rates that are zero. */
     private static JsonObject traffic(String direction, long appends, Traffic traffic) {
         return JsonObject.EMPTY
                 .with(direction + "AppendRequestCnt", appends)

@@ -23,7 +23,7 @@ final class VerifiedPasswords {
 
     private final SecretKeySpec key;
 
-    /** The tags by user name, least recently used first; guarded by this. */
+    /** The HMACs from {@link #tag} by user name, least recently used first. Guarded by this. */
     private final Map<String, byte[]> tags;
 
     /**

@@ -108,8 +108,8 @@ public final class WatchHub implements StateListener {
         List<V2Watcher> finished = new ArrayList<>();
         tree.forEachAffected(change, watcher -> {
             if (watcher.wantsFrom(event.etcdIndex())) {
-                // A watcher cannot read while a log entry is applied. So the normal queue limit applies only to its
-                // first event from the entry, and the higher burst limit to the rest.
+                // A watcher is not woken until the whole log entry has been dispatched. So the normal queue limit
+                // applies only to its first event from the entry, and the higher burst limit to the rest.
                 boolean isFirst = notified.add(watcher);
                 int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
                 if (watcher.offer(event, capacity)) {

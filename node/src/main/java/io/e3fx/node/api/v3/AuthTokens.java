@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class AuthTokens {
 
-    /** Beyond this number, the least recently used token is evicted. */
+    /** The maximum number of tokens; adding another evicts the least recently used one. */
     private static final int MAX_TOKENS = 10_000;
 
     /** The logins, keyed by the part of the token before the dot, least recently used first; guarded by this. */

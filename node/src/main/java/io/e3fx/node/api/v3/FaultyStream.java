@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Applies injected faults to a call: delays its requests, or loses the response to its write. */
 final class FaultyStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
-    /** Further requests of a stream stay unread, so their delay starts later. */
+    /** The maximum number of delayed requests per stream. Further requests stay unread, so their delay starts later. */
     private static final int MAX_DELAYED = 128;
 
     private static final Set<String> WRITES = Set.of(

@@ -92,7 +92,10 @@ final class KvService {
         return rejection.isEmpty();
     }
 
-    /** Rejects what etcd 3.7 cannot stream, so that a program that works here also works there. */
+    /**
+     * Streams a range. Rejects the options that etcd 3.7 cannot stream, so that a program tested against e3fx also
+     * works with etcd.
+     */
     private ResponseStream<RangeStreamResponse> rangeStream(Call call, RangeRequest message) {
         var sender = new PartSender<RangeStreamResponse>(call, "range");
         V3Request.Range request = KvMessages.range(message);

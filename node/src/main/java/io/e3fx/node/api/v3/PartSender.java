@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a large result of one immutable state, without blocking writes. Each part is built on the pool after the
- * previous one has been consumed.
+ * Streams a large result that is read from one immutable state, without blocking writes. Each part is built on the pool
+ * after the previous one has been consumed.
  */
 final class PartSender<M> implements ResponseStream<M>, Responder<PartSender.Parts<M>> {
     private static final Logger LOG = LoggerFactory.getLogger(PartSender.class);
@@ -30,10 +30,10 @@ final class PartSender<M> implements ResponseStream<M>, Responder<PartSender.Par
     private final String subject;
     private final AtomicReference<Next<M>> ready = new AtomicReference<>(new Next.Nothing<>());
 
-    /** Softly referenced, so that a client that stops reading cannot keep an old state in memory. */
+    /** The unsent parts. Softly referenced, so that a client that stops reading cannot keep an old state in memory. */
     private SoftReference<@Nullable Parts<M>> rest = new SoftReference<>(null);
 
-    /** Creates a sender whose errors call the result {@code subject}. */
+    /** Creates a sender. {@code subject} names the result in error messages, such as "snapshot". */
     PartSender(Call call, String subject) {
         this.call = call;
         this.subject = subject;

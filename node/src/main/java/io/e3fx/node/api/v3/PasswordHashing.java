@@ -28,7 +28,10 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Hashes and verifies passwords, on dedicated threads because bcrypt is slow. Thread-safe. */
+/**
+ * Implements the Auth methods that take a password: login, adding a user and changing a password. Runs bcrypt on
+ * dedicated threads, because it is slow. Thread-safe.
+ */
 final class PasswordHashing {
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** Attributes a call's messages, watches and leases to its client. */
+/** Records a call's messages, watches and leases in the per-client statistics. */
 final class RecordedStream<Q extends Message, R extends Message> implements BidiStream<Q, R>, Call {
     private final Call call;
     private final RecordedCall recorded;
@@ -46,7 +46,7 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
         this.name = name;
         recorded = clients.begin(call.origin(), name);
         isStream = !method.isUnary();
-        // A unary call counts even if its message is rejected before it arrives here.
+        // Count a unary call now, because the transport may reject its request before receive() is called.
         recorded.count(isStream ? 0 : 1, 0, 0);
         delegate = method.opener().open(this);
     }
@@ -83,7 +83,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     private void observe(Message response) {
         switch (response) {
             case WatchResponse watch when watch.getCreated() && watch.getCanceled() -> recorded.flush("WatchRejected");
-            // A watch stream accepts no request until it has responded to a create, so the last keys are this watch's.
+            // The keys recorded last belong to this watch, because a watch stream accepts no further request until it
+            // has responded to a create request.
             case WatchResponse watch when watch.getCreated() -> recorded.watchOpened(watch.getWatchId());
             case WatchResponse watch
             when watch.getCanceled() -> {
@@ -99,7 +100,10 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
 
     record Span(ByteString key, ByteString end) {}
 
-    /** Of a transaction's keys, prefers a range, which is the likely cause of its cost. */
+    /**
+     * Selects the keys to record for a request. In a transaction, prefers a range to a single key, because a range is
+     * more likely to be expensive.
+     */
     private static RecordedKeys keys(Message request) {
         List<Span> all = spans(request).toList();
         return all.stream()

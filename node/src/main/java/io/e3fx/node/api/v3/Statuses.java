@@ -17,7 +17,7 @@ final class Statuses {
     static final CallStatus TIMED_OUT = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
 
     /** The errors for membership changes that would cause quorum loss. */
-    private static final Map<String, StatusCode> ENDANGERED_QUORUM = Map.of(
+    private static final Map<String, StatusCode> QUORUM_LOSS_ERRORS = Map.of(
             "etcdserver: re-configuration failed due to not enough started members",
             StatusCode.FAILED_PRECONDITION,
             "etcdserver: unhealthy cluster",
@@ -70,9 +70,9 @@ final class Statuses {
                 ? wrapped.getCause()
                 : failure;
         String message = String.valueOf(cause.getMessage());
-        StatusCode endangered = ENDANGERED_QUORUM.get(message);
-        if (cause instanceof NotCommittedException && endangered != null) {
-            return new CallStatus(endangered, message);
+        StatusCode quorumLoss = QUORUM_LOSS_ERRORS.get(message);
+        if (cause instanceof NotCommittedException && quorumLoss != null) {
+            return new CallStatus(quorumLoss, message);
         }
         switch (cause) {
             case NotCommittedException _

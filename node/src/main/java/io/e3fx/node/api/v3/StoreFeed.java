@@ -43,7 +43,7 @@ public final class StoreFeed implements StateListener {
         this.store = new Readiness(timeout);
     }
 
-    /** Becomes ready once the cluster's data has a v3 store, which requires {@link DataFormat#TWO} or later. */
+    /** Returns the readiness of the v3 store, which exists once the cluster uses {@link DataFormat#TWO} or later. */
     Readiness store() {
         return store;
     }

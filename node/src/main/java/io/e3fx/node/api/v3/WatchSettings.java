@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * Settings of watch streams.
  *
- * @param progressInterval {@code --experimental-watch-progress-notify-interval}: the idle time after which a watcher
- *     gets a progress notification, if it requested them
+ * @param progressInterval {@code --watch-progress-notify-interval}: the idle time after which a watcher gets a progress
+ *     notification, if it requested them
  * @param noLeaderTimeout the time without a leader after which streams that require one are ended; three election
  *     timeouts, as in etcd
  */

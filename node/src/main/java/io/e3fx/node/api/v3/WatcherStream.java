@@ -94,7 +94,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private final Optional<ClientFaults> faults;
     private final Optional<CompletableFuture<Void>> cut;
 
-    /** The watchers that an injected fault has stalled. Each is queued again when its hold ends. */
+    /** The watchers that an injected fault has stalled. Each is queued again when its future completes. */
     private final Map<Watcher, CompletableFuture<Void>> stalled = new HashMap<>();
 
     WatcherStream(Call call, ServiceContext context, StoreFeed feed, Duration progressInterval) {

@@ -60,7 +60,7 @@ final class AdminWireTest extends WireTest {
                 "Authorization: Basic cm9vdDpwdw==",
                 "Authorization: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
             })
-    void rejectsMissingTokenWithoutDetails(String header) throws IOException {
+    void rejectsMissingOrWrongTokenWithoutDetails(String header) throws IOException {
         for (String path : new String[] {RAFT, "/e3fx/v1/admin", "/e3fx/v1/admin/nothing"}) {
             Response response = client.send("GET", path, header).response();
             assertThat(response.status()).isEqualTo(401);
@@ -107,7 +107,7 @@ final class AdminWireTest extends WireTest {
     }
 
     @Test
-    void acceptsOnlyRootUsersWhileAuthIsEnabled() throws IOException {
+    void acceptsOnlyTokenOrRootUserWhileAuthIsEnabled() throws IOException {
         put("/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}");
         put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"pw\"}");
         assertThat(client.send("PUT", "/v2/auth/enable").response().status()).isEqualTo(200);

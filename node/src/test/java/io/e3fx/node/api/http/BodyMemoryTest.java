@@ -81,7 +81,7 @@ final class BodyMemoryTest {
     }
 
     @Test
-    void releasesMemoryOfOversizedBodyImmediately() throws IOException {
+    void releasesMemoryOfRejectedBody() throws IOException {
         String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().bytes());
         assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).response().status())
                 .isEqualTo(500);

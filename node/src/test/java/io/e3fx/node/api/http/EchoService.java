@@ -112,7 +112,7 @@ public final class EchoService {
         }
     }
 
-    /** Echoes each request's number, and optionally ends when the client half-closes. */
+    /** Echoes each request's watch ID, and optionally ends when the client half-closes. */
     private final class EchoStream implements BidiStream<WatchRequest, WatchResponse> {
         private final Queue<WatchCreateRequest> open = new ArrayDeque<>();
         private final boolean endsWithClient;

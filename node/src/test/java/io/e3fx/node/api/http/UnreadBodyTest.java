@@ -62,7 +62,7 @@ final class UnreadBodyTest extends WireTest {
     }
 
     @Test
-    void stopsWaitingForBodyOnDisconnect() throws IOException {
+    void keepsServingAfterClientDisconnectsMidBody() throws IOException {
         client.send("GET", "/version", "Content-Length: 10").sendRaw("1");
         client.close();
         client = new RawClient(node.port());

@@ -37,7 +37,7 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
-    void reportsHealthyOncePublishedWithLeaderAndQuorum() throws IOException {
+    void reportsHealthyWhenReadyWithLeaderAndQuorum() throws IOException {
         Response response = get("/health");
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");

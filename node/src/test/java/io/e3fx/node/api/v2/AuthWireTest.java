@@ -17,7 +17,7 @@ final class AuthWireTest extends WireTest {
     private static final String TOO_LONG = "the request body is longer than 1048576 bytes";
 
     @Test
-    void creatingUserReturns201WithRoleList() throws IOException {
+    void creatingUserWithoutRolesReturns201() throws IOException {
         Response response = put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\"}");
 
         assertResponse(response, 201, "{\"user\":\"al\",\"roles\":null}\n");
@@ -68,7 +68,7 @@ final class AuthWireTest extends WireTest {
     }
 
     @Test
-    void deletingAndTogglingAuthReturnEmptyBody() throws IOException {
+    void deletingRoleReturnsEmptyBody() throws IOException {
         put("/v2/auth/roles/r", "{\"role\":\"r\"}");
 
         Response response = client.send("DELETE", "/v2/auth/roles/r").response();

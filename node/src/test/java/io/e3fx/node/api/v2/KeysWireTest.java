@@ -101,7 +101,7 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void noValueOnSuccessLeavesOnlyTheAction() throws IOException {
+    void noValueOnSuccessOmitsNodesExceptOnDelete() throws IOException {
         assertThat(put("/v2/keys/a?noValueOnSuccess=true", "value=1").body()).isEqualTo("{\"action\":\"set\"}\n");
         assertThat(client.send("DELETE", "/v2/keys/a?noValueOnSuccess=true")
                         .response()

@@ -82,7 +82,7 @@ class PeerUrlsBodyTest {
     }
 
     @Test
-    void replacesInvalidUtf8() {
+    void replacesLoneSurrogate() {
         assertMalformed("{\"peerURLs\":[\"\\ud800\"]}", "URL scheme must be http, https, unix, or unixs: \ufffd");
     }
 

@@ -82,7 +82,7 @@ class CallersTest {
     }
 
     @Test
-    void userDeletionPasswordChangeAndAuthDisableInvalidateToken() {
+    void deletingUserOrClearingTokensInvalidatesToken() {
         apply(new V3AuthChange.AddUser("u", Optional.of(PASSWORD)));
         Login login = new Login(new V3AuthChange.Login("u", PASSWORD, "u"), START);
         tokens.add(List.of(login), 8);

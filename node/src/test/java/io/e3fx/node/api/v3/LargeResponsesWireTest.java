@@ -71,7 +71,7 @@ class LargeResponsesWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LazyList.MAX_EAGER_SIZE, LazyList.MAX_EAGER_SIZE + 1})
-    void rangeHonoursItsOptions(int limit) throws Exception {
+    void rangeAppliesRevisionLimitSortOrderAndKeysOnly(int limit) throws Exception {
         long revision = server.store().revision();
         server.apply(WatchedStore.deleting(KEYS.getLast()));
         RangeRequest request = ALL.toBuilder()

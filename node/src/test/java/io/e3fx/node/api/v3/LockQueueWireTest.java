@@ -98,7 +98,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void waitFailsWhenLeaseEnds() throws Exception {
+    void waitFailsWhenLeaseIsRevoked() throws Exception {
         var _ = lock(0x1a).next();
         var waiting = lock(0x2b);
         await(() -> keys().size() == 2);

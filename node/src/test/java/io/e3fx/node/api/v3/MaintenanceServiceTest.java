@@ -98,31 +98,31 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void physicalCompactionRespondsAfterSweep() {
+    void physicalCompactionRespondsAfterHistoryIsFreed() {
         put(3000);
 
         CompactionResponse done =
                 compact(CompactionRequest.newBuilder().setRevision(3000).setPhysical(true));
 
         assertThat(done.getHeader().getRevision()).isEqualTo(3001);
-        assertThat(isSweepLeft()).isFalse();
+        assertThat(needsSweep()).isFalse();
     }
 
     @Test
     void defragmentationFreesCompactedHistory() {
         put(3000);
         compact(CompactionRequest.newBuilder().setRevision(3001));
-        assertThat(isSweepLeft()).isTrue();
+        assertThat(needsSweep()).isTrue();
 
         DefragmentResponse done = methods.response(
                 SERVICE + "Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.class);
 
         assertThat(done).isEqualTo(DefragmentResponse.getDefaultInstance());
-        assertThat(isSweepLeft()).isFalse();
+        assertThat(needsSweep()).isFalse();
     }
 
     @Test
-    void hashIsIndependentOfSweepProgress() {
+    void hashOfRevisionIsUnchangedByLaterWritesAndByFreeingHistory() {
         put(3);
         int atThree = hash(3).getHash();
         put(1);
@@ -179,7 +179,7 @@ class MaintenanceServiceTest {
         assertThat(downgrade(DowngradeAction.CANCEL, "")).isEqualTo("etcdserver: no inflight downgrade job");
     }
 
-    private boolean isSweepLeft() {
+    private boolean needsSweep() {
         return methods.consensus.applied().state().v3().keyspace().needsSweep();
     }
 

@@ -83,8 +83,8 @@ class PermissionsWireTest {
     }
 
     /**
-     * Omits Health, which is public, and Watch, which reports a denial in a response message (recorded case
-     * auth-watch-no-token).
+     * Returns the methods to test. Omits Health, which is public, and Watch, which reports a denial in a response
+     * message (recorded case auth-watch-no-token).
      */
     private static Stream<MethodDescriptor> methods() {
         return Stream.of(

@@ -39,7 +39,7 @@ class RangeStreamTest {
     }
 
     @Test
-    void mergedPartsEqualTheRange() {
+    void mergedPartsEqualUnaryRangeResponse() {
         for (RangeRequest.Builder request : List.of(
                 all(),
                 all().setLimit(128),
@@ -86,7 +86,7 @@ class RangeStreamTest {
     }
 
     @Test
-    void rejectsWhatEtcdRejects() {
+    void rejectsCustomSortRevisionFilterAndMissingKey() {
         assertThat(error(all().setSortOrder(RangeRequest.SortOrder.DESCEND))).endsWith("custom sort orders");
         assertThat(error(all().setMinModRevision(2))).endsWith("revision filters");
         assertThat(error(all().clearKey())).endsWith("key is not provided");

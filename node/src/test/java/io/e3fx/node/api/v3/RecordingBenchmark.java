@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints what recording clients adds to a call, for comparison with a member's CPU time per request. Each round takes
- * {@code e3fx.benchmark.millis} per variant.
+ * Prints the CPU time that the per-client statistics add to a call, for comparison with a member's CPU time per
+ * request. Each round takes {@code e3fx.benchmark.millis} per variant.
  */
 class RecordingBenchmark {
     private static final long ROUND_NANOS = Long.getLong("e3fx.benchmark.millis", 300) * 1_000_000;

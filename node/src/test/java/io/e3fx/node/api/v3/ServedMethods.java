@@ -106,14 +106,14 @@ final class ServedMethods {
     private static <Q extends Message> Supplier<ResponseStream.Next<?>> open(
             Rpc<Q, ?> method, Message request, Optional<String> user) {
         FakeCall call = new FakeCall(user);
-        BidiStream<Q, ?> conversation = method.opener().open(call);
-        conversation.receive((Q) request);
-        conversation.receivedAll();
+        BidiStream<Q, ?> stream = method.opener().open(call);
+        stream.receive((Q) request);
+        stream.receivedAll();
         return () -> {
-            ResponseStream.Next<?> next = conversation.next();
+            ResponseStream.Next<?> next = stream.next();
             while (next instanceof ResponseStream.Next.Nothing) {
                 call.wakeUps.acquireUninterruptibly();
-                next = conversation.next();
+                next = stream.next();
             }
             return next;
         };

@@ -83,7 +83,7 @@ final class V3Server implements AutoCloseable {
         return call;
     }
 
-    /** Starts a call and sends its only request. */
+    /** Starts a unary call and sends its request. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> unary(String method, Q request, R emptyResponse) {
         var call = call(method, MethodType.UNARY, request, emptyResponse);
         call.halfClose();
@@ -123,7 +123,9 @@ final class V3Server implements AutoCloseable {
         server.close();
     }
 
-    /** Serves on the port given as the only argument until the process exits. Used to replay the recorded cases. */
+    /**
+     * Serves on the port given as the only argument until the process exits. For replaying the recorded cases by hand.
+     */
     public static void main(String[] args) throws IOException {
         V3Server member = new V3Server(Integer.parseInt(args[0]), System::nanoTime, WatchSettings.DEFAULT);
         long tick = Duration.ofMillis(500).toMillis();

@@ -47,7 +47,7 @@ class V3WatchWireTest {
 
     /** Writes more than the connection can buffer while the client reads slowly. */
     @Test
-    void slowClientsMissNothing() throws Exception {
+    void slowClientsReceiveEveryEventInOrder() throws Exception {
         int writes = 3000;
         String value = "x".repeat(1000);
         List<ListeningClient<WatchRequest, WatchResponse>> streams = new ArrayList<>();

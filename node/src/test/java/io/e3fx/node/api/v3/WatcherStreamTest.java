@@ -250,7 +250,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void sendsProgressNotificationsOnBusyStreams() {
+    void sendsRequestedProgressWhileEventsKeepArriving() {
         assertCreated(key("a"), "0@1 created");
         store.apply(putting("a", "1"), putting("a", "2"));
         assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("0@2 a=1");

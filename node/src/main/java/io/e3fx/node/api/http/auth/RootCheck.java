@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Recognizes the root users of one API (v2 or v3) in requests to the other. While only one API has auth enabled, the
- * other API requires such a user for membership, maintenance, user and role changes; otherwise anyone could become its
- * root. Thread-safe and non-blocking.
+ * Recognizes the root users of one API (v2 or v3) in requests to the other. While only one API has auth enabled, its
+ * root users also control membership, maintenance, users and roles on the other API. Otherwise anyone could make those
+ * changes through the unprotected API. Thread-safe and non-blocking.
  *
  * @param api the API whose root users are accepted
  */

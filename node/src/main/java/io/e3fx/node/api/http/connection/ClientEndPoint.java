@@ -37,12 +37,12 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
         return endPoint instanceof EndPoint.Wrapper tls ? below(tls.unwrap()) : (ClientEndPoint) endPoint;
     }
 
-    /** Lets {@link #closeExposed} close the request's connection. */
+    /** Marks the request's connection as subject to disconnect faults; see {@link #closeExposed}. */
     public static void expose(Request request) {
         below(request.getConnectionMetaData().getConnection().getEndPoint()).isExposed = true;
     }
 
-    /** Closes the server's exposed connections, except that of the request, and returns their number. */
+    /** Closes all connections marked by {@link #expose}, except the request's own, and returns how many were closed. */
     public static int closeExposed(Request request) {
         var own = request.getConnectionMetaData();
         List<EndPoint> exposed = Stream.of(own.getConnector().getServer().getConnectors())

@@ -15,8 +15,8 @@ public interface DisconnectNotifier {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return Optional.empty();
         }
-        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotifier notice
-                ? Optional.of(notice)
+        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotifier notifier
+                ? Optional.of(notifier)
                 : Optional.empty();
     }
 

@@ -122,7 +122,7 @@ final class DisconnectWatch {
             action.run();
         }
 
-        /** Reports a connection that the member itself has closed. */
+        /** Runs the disconnect action if the member itself has closed the connection. */
         @Override
         public void failed(Throwable cause) {
             if (!endPoint.isOpen() && !(cause instanceof CancellationException)) {
@@ -130,7 +130,7 @@ final class DisconnectWatch {
             }
         }
 
-        /** Returns false at end of stream or when the read-ahead buffer is full. */
+        /** Buffers the available input. Returns false at end of stream or when the read-ahead buffer is full. */
         private boolean readAhead() {
             ByteBuffer more = BufferUtil.allocate(MAX_READ_AHEAD_BYTES - ahead.length);
             try {

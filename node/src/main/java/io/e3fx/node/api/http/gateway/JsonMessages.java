@@ -7,7 +7,7 @@ import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.CallWire;
 import java.util.Arrays;
 
-/** Reads a sequence of JSON messages as etcd's gateway does. Not thread-safe; its call uses it serially. */
+/** Reads a sequence of JSON messages as etcd's gateway does. Not thread-safe; used by one thread at a time. */
 final class JsonMessages<Q extends Message> {
     private static final int MAX_COPIED_REST_BYTES = 1024;
 

@@ -72,7 +72,10 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         return only instanceof Inbound.End ? new Inbound.Message<>(method.emptyRequest()) : only;
     }
 
-    /** Each response of a stream is one HTTP chunk, as in etcd: some clients parse each chunk as a JSON document. */
+    /**
+     * Returns false, so that each response is its own HTTP chunk, as in etcd. Some clients parse each chunk as a JSON
+     * document.
+     */
     @Override
     public boolean supportsBatches() {
         return false;

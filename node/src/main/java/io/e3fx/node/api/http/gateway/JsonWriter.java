@@ -24,7 +24,10 @@ public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final LazyBytes COMMA = LazyBytes.of(",");
 
-    /** A multiple of three, so that only the last slice of a value has base64 padding. */
+    /**
+     * The number of bytes of a value that are base64-encoded at a time. A multiple of three, so that only the last
+     * slice has padding.
+     */
     private static final int SLICE_BYTES = 3 << 11;
 
     private JsonWriter() {}

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits client input into gRPC messages, each prefixed by a one-byte compression flag and a four-byte length. Not
- * thread-safe; its call uses it serially.
+ * thread-safe; used by one thread at a time.
  */
 public final class GrpcFrames {
     public static final int HEAD_BYTES = 5;

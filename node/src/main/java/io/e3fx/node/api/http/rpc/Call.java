@@ -22,8 +22,8 @@ public interface Call {
     Optional<String> certifiedUser();
 
     /**
-     * Returns the executor for work proportional to the data size. Methods are invoked on a thread that many clients
-     * share.
+     * Returns the executor for work proportional to the data size. That work must not run on the thread that invokes
+     * the method, which many clients share.
      */
     Executor pool();
 

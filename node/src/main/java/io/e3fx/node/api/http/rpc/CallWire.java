@@ -33,7 +33,7 @@ public interface CallWire<Q, R> {
         write(messages, Callback.from(callback.getInvocationType(), () -> end(status, callback), callback::failed));
     }
 
-    /** Prepares responses of any size, which the caller then writes to {@link #sink}. May take long. */
+    /** Prepares responses of any size, which the caller then writes to {@link #sink}. May be slow. */
     LazyBytes encode(List<R> messages);
 
     Content.Sink sink();

@@ -17,7 +17,7 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     CountedBidiStream(BidiStream<Q, R> delegate, CallMetrics.Method calls) {
         this.delegate = delegate;
         this.calls = calls;
-        calls.startedAt();
+        calls.started();
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The encoding of a response, computed as it is read. It can be read once. */
+/** The encoding of a response, computed as it is read. It can be read only once. */
 public sealed interface LazyBytes {
     /** Encoders produce a message up to this serialized size in one step, and a larger one field by field. */
     int MAX_STEP_BYTES = 6 << 10;

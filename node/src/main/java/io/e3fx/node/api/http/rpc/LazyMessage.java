@@ -67,7 +67,7 @@ public final class LazyMessage extends AbstractMessage {
         }
     }
 
-    /** Iterates over the values on the first call. Saturates at {@link Integer#MAX_VALUE}. */
+    /** Computes the size by iterating over the values, and caches it. Saturates at {@link Integer#MAX_VALUE}. */
     @Override
     public int getSerializedSize() {
         if (encodedField != null) {

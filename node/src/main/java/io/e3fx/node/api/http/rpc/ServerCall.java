@@ -2,7 +2,7 @@ package io.e3fx.node.api.http.rpc;
 
 import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.LongAnswer;
+import io.e3fx.node.api.http.LargeResponse;
 import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
@@ -232,7 +232,10 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
         resources.pool().execute(() -> sendInPieces(open, messages, pieceBytes));
     }
 
-    /** Runs on the pool, because finding the size of a {@link LazyMessage} iterates over it. */
+    /**
+     * Encodes and sends large responses piece by piece. Runs on the pool, because computing the size of a
+     * {@link LazyMessage} iterates over all its elements.
+     */
     private void sendInPieces(BidiStream<Q, R> open, List<R> messages, int pieceBytes) {
         try {
             long bytes = messages.stream().mapToLong(Message::getSerializedSize).sum();
@@ -243,7 +246,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
             }
             open.sending((int) bytes);
             var reader = new LazyBytes.Reader(wire.encode(messages), pieceBytes);
-            new LongAnswer(wire.sink(), () -> new ServerExchange.Piece(reader.next(), false), resources.pool(), this)
+            new LargeResponse(wire.sink(), () -> new ServerExchange.Piece(reader.next(), false), resources.pool(), this)
                     .start(reader.next());
         } catch (RuntimeException e) {
             LOG.error("call failed path={}", request.getHttpURI().getPath(), e);

@@ -46,7 +46,7 @@ public final class ApiServer implements AutoCloseable {
         this(settings, limits, metrics, apis, methods, Optional.empty());
     }
 
-    /** Creates a server whose clients feel the given faults. */
+    /** Creates a server that applies the given injected faults to client requests. */
     public ApiServer(
             ApiSettings settings,
             ApiLimits limits,
@@ -94,7 +94,7 @@ public final class ApiServer implements AutoCloseable {
         // Let a CONNECT request reach RequestRouter even if its target does not match the Host header.
         configuration.setHttpCompliance(
                 HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Stop Jetty from normalizing the case of well-known header values (recording: members-post-type).
+        // Stop Jetty from normalizing the case of well-known header values (recorded case members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;
     }

@@ -60,7 +60,8 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
-        // Limit pings only without TLS, as etcd does. Its HTTP server, which serves gRPC over TLS, has no ping limit.
+        // Limit pings only without TLS, as etcd does: over TLS, etcd serves gRPC through Go's HTTP server, which has no
+        // ping limit.
         if (tls.isEmpty()
                 && http2.isPresent()
                 && http2.get().keepalive().minTime().isPositive()) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     they cannot be registered on the internet (docs/etcd.md).
  * </ul>
  *
- * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not admit foreign pages. Immutable.
+ * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not disable these checks. Immutable.
  */
 final class WebGuard {
     /** The names by which containers reach their host. */

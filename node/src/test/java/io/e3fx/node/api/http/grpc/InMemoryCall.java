@@ -149,7 +149,10 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
         stream.close();
     }
 
-    /** Uses the server's encoder, because protobuf's own takes quadratic time for a lazy list. */
+    /**
+     * Converts a lazy message to a regular one. Uses the server's encoder, because protobuf's encoder takes quadratic
+     * time for a lazy list.
+     */
     private static Message eager(Message message) {
         if (!(message instanceof LazyMessage)) {
             return message;

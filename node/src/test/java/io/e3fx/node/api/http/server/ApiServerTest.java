@@ -22,7 +22,7 @@ final class ApiServerTest {
             + "\"peerURLs\":[\"http://localhost:2380\"],\"clientURLs\":[\"http://127.0.0.1:0\"]}";
 
     @Test
-    void memberListIncludesLeader() throws IOException {
+    void servesMemberListLeaderAndClientUrls() throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
             Response list = client.send("GET", "/v2/members").response();

@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** A client port that serves an {@link EchoService}. */
+/** A server that serves an {@link EchoService} on a loopback port. */
 public final class EchoServer implements AutoCloseable {
     /** The maximum request size, for both gRPC and the gateway. */
     public static final int REQUEST_BYTES = 100_000;

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * by not reading. The remainder is therefore softly referenced: when the heap runs short, the response fails instead of
  * the member.
  */
-public final class LongAnswer implements Callback {
-    private static final Logger LOG = LoggerFactory.getLogger(LongAnswer.class);
+public final class LargeResponse implements Callback {
+    private static final Logger LOG = LoggerFactory.getLogger(LargeResponse.class);
 
     private final Content.Sink sink;
     private final SoftReference<Supplier<ServerExchange.Piece>> rest;
@@ -28,11 +28,12 @@ public final class LongAnswer implements Callback {
     private final Callback whenWritten;
 
     /**
-     * Writes nothing until {@link #start} is called.
+     * Creates the writer, which sends nothing until {@link #start} is called.
      *
      * @param pieces an empty piece stops the writing; a piece marked as last also completes the response
      */
-    public LongAnswer(Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
+    public LargeResponse(
+            Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
         this.sink = sink;
         this.rest = new SoftReference<>(pieces);
         this.pool = pool;

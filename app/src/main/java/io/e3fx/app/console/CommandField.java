@@ -27,7 +27,7 @@ final class CommandField extends VBox {
 
     private static final int MAX_HISTORY = 100;
 
-    /** A word whose last quote may still be open. */
+    /** Matches a shell word, even if its last quote is not closed yet. */
     private static final Pattern WORD = Pattern.compile("(?:'[^'\\n]*+'?|\"[^\"\\n]*+\"?|[^\\s'\"(])++");
 
     private final Page page;

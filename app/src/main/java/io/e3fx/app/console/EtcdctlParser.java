@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Finds the arguments, variables and standard input of an etcdctl command in shell text. Runs nothing. */
 final class EtcdctlParser {
 
-    /** A command; {@code isRedirected} if the text sends its output to a file or a pipe. */
+    /** A parsed command. {@code isRedirected} is true if its output is sent to a file or a pipe. */
     record Line(EmbeddedCommand command, boolean isRedirected) {}
 
     private static final Pattern PROMPT = Pattern.compile("\\A(\\s|#.*\\n)*+([$#] )?");
@@ -41,14 +41,17 @@ final class EtcdctlParser {
             }
         }
         if (words.contains("put") && command.rest().startsWith("\n")) {
-            // Otherwise the next command of a pasted script could become the value.
+            // Reject further lines after a put, because the next command of a pasted script would become its value.
             requireEnd(command.rest());
         }
         String input = piped.orElse(input(command.rest()));
         return new Line(new EmbeddedCommand(words, environment, input), command.isRedirected());
     }
 
-    /** The output of an {@code echo} on which all shells agree, or of the {@code printf} that "Copy as" writes. */
+    /**
+     * Returns what the command before a pipe prints. Supports only an {@code echo} without options or escapes, and the
+     * {@code printf} that "Copy as" generates.
+     */
     private static Optional<String> printed(List<String> words) {
         if (words.size() > 2 && words.subList(0, 2).equals(List.of("printf", "%s\\n"))) {
             return Optional.of(String.join("\n", words.subList(2, words.size())) + "\n");
@@ -68,7 +71,7 @@ final class EtcdctlParser {
             return rest.isBlank() || rest.startsWith("|") ? "" : rest.substring(1);
         }
         Matcher document = HERE_DOCUMENT.matcher(rest);
-        // A shell would expand the text after an unquoted delimiter.
+        // Reject text that a shell would expand, which it does if the delimiter is unquoted.
         if (!document.matches()
                 || (document.group(1).isEmpty() && !document.group(3).matches("[^$`\\\\]*"))) {
             throw new UnsupportedSyntaxException("<<");

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 record EtcdctlRun(
         Page page, CommandCalls calls, ObservedCluster cluster, EtcdctlParser.Line line, EmbeddedCommand.Planned plan) {
 
-    /** What the tab must allow; empty for a read. */
+    /** Returns the kind of write that the tab must allow for this command; empty for a read. */
     Optional<Need> need() {
         List<Message> operations = CommandCalls.operations(plan.request());
         return switch (plan.name()) {
@@ -47,7 +47,7 @@ record EtcdctlRun(
         };
     }
 
-    /** Why the command is not run here. */
+    /** Returns why the app does not run this command; empty if it may run. */
     Optional<String> rejection() {
 
         if (plan.hasUnreadInput() || (need().isPresent() && line.isRedirected())) {
@@ -70,7 +70,10 @@ record EtcdctlRun(
         return raw(plan.method(), plan.request());
     }
 
-    /** Interrupting a write would lose its outcome and its undo. */
+    /**
+     * Whether the user can stop the command. A write cannot be stopped, because its outcome would be unknown and it
+     * could not be undone.
+     */
     boolean isStoppable() {
         return need().isEmpty() || plan.name().equals("lease keep-alive");
     }
@@ -106,7 +109,10 @@ record EtcdctlRun(
         }
     }
 
-    /** Where the tab has found its members. An advertised URL may lead to another cluster. */
+    /**
+     * Returns the addresses at which the tab reaches the members. Other advertised URLs are excluded, because they may
+     * lead to another cluster.
+     */
     private Stream<Endpoint> addresses() {
         return Stream.concat(
                 page.session().access().endpoints().stream(),

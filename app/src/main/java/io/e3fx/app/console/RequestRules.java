@@ -13,7 +13,8 @@ import io.e3fx.messages.LeaseRevokeRequest;
 import java.util.Optional;
 
 /**
- * What is rejected or confirmed first, for etcdctl commands, curl commands and resent requests alike.
+ * Decides whether a request is rejected or needs a confirmation. Applies to etcdctl commands, curl commands and resent
+ * requests alike.
  *
  * @param name etcdctl's name of the command, or else the path
  * @param summary the command as a confirmation shows it, without passwords
@@ -28,7 +29,7 @@ record RequestRules(Page page, String name, String summary, RawRequest request, 
                 .filter(_ -> name.matches("(/v3/\\w+/)?(member[ /](?!list)|defrag|move-?leader|transfer-leader).*"));
     }
 
-    /** What the user must confirm first, if anything. Blocks. */
+    /** Returns the warning that the user must confirm before the request is sent, if any. Blocks. */
     Optional<String> warning() throws EtcdException, InterruptedException {
         Optional<Message> message = CommandCalls.parse(request);
         Optional<CommandCalls> calls = page.session().commandCalls();

@@ -193,7 +193,7 @@ final class RequestRunDialog extends RequestDialog {
         }
     }
 
-    /** {@code next} is called again for each run, because the members may have changed. */
+    /** Previews an etcdctl command. {@code next} is called again for each run, because the members may have changed. */
     private void prepare(Supplier<EtcdctlRun> next, String text) {
         EtcdctlRun run = next.get();
         boolean hasPassword = run.plan().hasPassword() || hasPassword(run.request());
@@ -203,7 +203,10 @@ final class RequestRunDialog extends RequestDialog {
         run.rejection().ifPresentOrElse(notes::setText, () -> prepare(command, run.request(), run.notes()));
     }
 
-    /** Anything but a read is confirmed like a bulk change, because its effect is unknown. */
+    /**
+     * Previews a curl command or a resent request. Anything but a read is confirmed like a bulk change, because its
+     * effect is unknown.
+     */
     private void prepare(RawRequest next, boolean hasLogin, Stream<String> remarks) {
         RequestRules rules = new RequestRules(page, next);
         Optional<Need> need = Optional.of(Need.MAINTAIN).filter(_ -> !next.isRead());
@@ -272,9 +275,9 @@ final class RequestRunDialog extends RequestDialog {
         // Wrapping would break etcdctl's tables.
         responseBody.setWrapText(run.line().command().words().stream().noneMatch(word -> word.endsWith("table")));
         if (run.isStoppable()) {
-            running.run(() -> out.qualify(run.run(keys, out)), this::finish);
+            running.run(() -> out.withTruncationNote(run.run(keys, out)), this::finish);
         } else {
-            page.context().background().run(() -> out.qualify(run.run(keys, out)), this::finish);
+            page.context().background().run(() -> out.withTruncationNote(run.run(keys, out)), this::finish);
         }
     }
 
@@ -321,7 +324,7 @@ final class RequestRunDialog extends RequestDialog {
         Nodes.show(responseBody, false);
     }
 
-    /** Shows a command's output as it arrives. It fails once it is full, which ends a watch. */
+    /** Shows a command's output as it arrives. Writes fail beyond {@link #MAX_SHOWN_CHARS}, which ends a watch. */
     private final class Output extends OutputStream {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final AtomicBoolean isPosted = new AtomicBoolean();
@@ -346,8 +349,8 @@ final class RequestRunDialog extends RequestDialog {
             }
         }
 
-        /** Adds to the outcome that the output is incomplete, if it is. */
-        String qualify(String outcome) {
+        /** Appends a note to the outcome if the output was truncated. */
+        String withTruncationNote(String outcome) {
             return bytes.size() > MAX_SHOWN_CHARS ? texts.join(Stream.of(outcome, texts.get("run.full"))) : outcome;
         }
     }

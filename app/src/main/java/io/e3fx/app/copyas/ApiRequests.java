@@ -16,7 +16,6 @@ import java.util.Optional;
 /** Builds the v2 or v3 requests for key operations, for display by {@link RequestText}. */
 public record ApiRequests(ApiVersion api) {
 
-    /** Returns the request builder for the connection's API version. */
     public static ApiRequests to(ConnectionSettings access) {
         return new ApiRequests(access.api());
     }
@@ -28,7 +27,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Reads the contents of a directory. */
+    /** Returns the request that reads the contents of a directory. */
     public RawRequest readBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.read(directory);
@@ -36,7 +35,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Waits for changes below a directory. */
+    /** Returns the request that watches for changes below a directory. */
     public RawRequest watch(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.watch(directory);
@@ -44,7 +43,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Writes a key if it has not changed since it was read, keeping its TTL. */
+    /** Returns the request that writes a key if it has not changed since it was read, keeping its TTL. */
     public Optional<RawRequest> save(KeyNode node, Bytes value) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.save(node, value));

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Splits a command line as a POSIX shell does, without running or expanding anything. Unlike in a shell, an ampersand
- * inside a word is literal, because users often forget to quote URLs. Stateless.
+ * inside a word is literal, because users often forget to quote URLs.
  */
 public final class ShellWords {
 

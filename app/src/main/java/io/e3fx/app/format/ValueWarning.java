@@ -10,7 +10,7 @@ import java.util.Optional;
 public sealed interface ValueWarning {
 
     /**
-     * The API returns U+FFFD in place of bytes that are not valid UTF-8, so writing the value back would lose them.
+     * The v2 API returns U+FFFD in place of bytes that are not valid UTF-8, so writing the value back would lose them.
      *
      * @param replacementCount the number of U+FFFD characters in the value
      */

@@ -1,4 +1,4 @@
-/** Binary encodings, hex dumps and size warnings for values. Free of side effects. */
+/** Detects and decodes binary values, measures values, and warns before a damaging save. Free of side effects. */
 @NullMarked
 package io.e3fx.app.format;
 

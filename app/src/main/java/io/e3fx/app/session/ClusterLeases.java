@@ -34,15 +34,15 @@ public final class ClusterLeases {
     /** The maximum delay before retrying a renewal that got no response. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** Renewals per TTL, so that lost renewals can be tolerated. */
+    /** How often a lease is renewed within one TTL, so that it survives a lost renewal. */
     private static final int RENEWALS = 3;
 
     /**
      * The current leases.
      *
      * @param leases sorted by ID
-     * @param omitted the number of leases omitted because they exceed {@link #MAX_LISTED} or have keys that the user may not
-     *     read
+     * @param omitted the number of leases omitted because they exceed {@link #MAX_LISTED} or have keys that the user
+     *     may not read
      */
     public record Listed(List<Lease> leases, int omitted) {
         public Listed {
@@ -66,7 +66,7 @@ public final class ClusterLeases {
         this.polls = polls;
     }
 
-    /** All leases with their keys. */
+    /** Reads up to {@link #MAX_LISTED} leases with their keys. */
     public Listed list() throws EtcdException, InterruptedException {
         List<Long> ids = polls.ids();
         Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();

@@ -84,8 +84,8 @@ public final class KeyCounter {
     }
 
     /**
-     * Larger keyspaces get a longer pause: counting many keys blocks etcd's index, whereas a small count is mostly
-     * network latency.
+     * Returns the pause between counts, as a multiple of a count's duration. Larger keyspaces get a longer pause:
+     * counting many keys blocks etcd's index, whereas a small count is mostly network latency.
      */
     public static int pauseFactor(KeyCount last) {
         int min = last.precision() == KeyCount.Precision.AT_LEAST ? BOUNDED_PAUSE_FACTOR : MIN_PAUSE_FACTOR;

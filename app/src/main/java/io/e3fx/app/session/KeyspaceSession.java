@@ -63,7 +63,6 @@ public interface KeyspaceSession extends AutoCloseable {
 
     KeyAccess keys();
 
-    /** The rule that allows or rejects writes. */
     ConnectionWriteRule writeRule();
 
     /** The current revision, by a linearizable read; absent if the keyspace has no revisions. Blocks. */
@@ -134,7 +133,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The calls for etcdctl commands that the user has typed. */
+    /** Sends the v3 requests of etcdctl commands that the user has typed. */
     default Optional<CommandCalls> commandCalls() {
         return Optional.empty();
     }
@@ -154,7 +153,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return snapshot().isPresent();
     }
 
-    /** Starts to call the listeners. */
+    /** Starts the session, which from then on calls the listeners passed to {@link Opener#open}. */
     void start();
 
     /** Restarts the watch, possibly at another member. */

@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
- * counts the keys of the one that is not open. Only the displayed session polls the members, and it shares the results with the other session.
- * Thread-safe.
+ * counts the keys of the one that is not open. Only the displayed session polls the members, and it shares the results
+ * with the other session. Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
 
@@ -102,7 +102,10 @@ public final class Keyspaces implements AutoCloseable {
         counters.clear();
     }
 
-    /** Starts counting a keyspace's keys, unless a counter is already running or the API is known to be disabled. */
+    /**
+     * Starts counting a keyspace's keys, unless the keyspace is open, is already being counted, or has its API
+     * disabled.
+     */
     private synchronized void startCounting(ApiVersion api, Opened trigger) {
         Thread running = counters.get(api);
         if (!isClosed

@@ -20,7 +20,9 @@ import java.util.concurrent.Executor;
 /** Keeps the {@link MemberFacts} current, with at most one probe per member in flight. Thread-safe. */
 final class MemberProbes implements ClusterMaintenance.Quotas {
 
-    /** A minute, plus the delays of the polls that start the scrapes. */
+    /**
+     * The period that a member's metrics cover: a minute, plus slack because a scrape starts only after a member poll.
+     */
     private static final Duration WINDOW = Duration.ofSeconds(68);
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);

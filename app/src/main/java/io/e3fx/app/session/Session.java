@@ -169,7 +169,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         return clusterId(access.api());
     }
 
-    /** The stored ID of one of this cluster's keyspaces. */
+    /** Returns the ID under which the drafts and tabs of this API's keyspace are stored. */
     Optional<String> clusterId(ApiVersion api) {
         // Include the tunnel, because clusters started with the same flags have the same ID even on different hosts.
         String host = access.route().map(route -> "-" + route.digest()).orElse("");
@@ -250,8 +250,8 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     /**
-     * Every refresh lists the start directory. If that listing shows that the user's permissions have changed, the
-     * watch is restarted.
+     * Returns the client's keys. They restart the watch if a listing of the start directory, which every refresh makes,
+     * shows that the user's permissions have changed.
      */
     private KeyAccess keysOf(V3Client reader) {
         return reader.keys(access.start(), watch::restart);

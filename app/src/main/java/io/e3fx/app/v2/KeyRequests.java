@@ -24,17 +24,7 @@ public final class KeyRequests {
         return RawRequest.ofKey("GET", key.bytes().text());
     }
 
-    /** Reads the children of a directory, in the order of their names. */
-    public static RawRequest list(TreePath directory) {
-        return read(directory).query("sorted", TRUE);
-    }
-
-    /** Reads a directory recursively. */
-    public static RawRequest subtree(TreePath directory) {
-        return list(directory).query("recursive", TRUE);
-    }
-
-    /** Waits for the next change at or below a key. */
+    /** Returns the request that waits for the next change at or below a key. */
     public static RawRequest watch(TreePath key) {
         return read(key).query("wait", TRUE).query("recursive", TRUE);
     }
@@ -48,7 +38,6 @@ public final class KeyRequests {
         return of(new Write.Put(node.path().key(), value, ttl, Guard.modRevision(node.modRevision())));
     }
 
-    /** Changes a key. */
     public static RawRequest of(Write write) {
         return switch (write) {
             case Write.Put w -> guarded(put(w.key(), w.value(), w.ttl()), w.guard());

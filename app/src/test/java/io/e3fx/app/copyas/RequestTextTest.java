@@ -78,11 +78,12 @@ class RequestTextTest {
 
     @Test
     void everyKindOfRequestHasItsEtcdctlCommand() {
+        RawRequest list = KeyRequests.read(TreePath.of("/a")).query("sorted", "true");
         Ttl ten = new Ttl.Seconds(10);
         assertThat(List.of(
                                 KeyRequests.read(TreePath.of("/a")),
-                                KeyRequests.list(TreePath.of("/a")),
-                                KeyRequests.subtree(TreePath.of("/a")),
+                                list,
+                                list.query("recursive", "true"),
                                 KeyRequests.watch(TreePath.of("/a")),
                                 KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
                                 KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),

@@ -110,7 +110,7 @@ class FormatTest {
 
     @ParameterizedTest
     @FieldSource("ORDINARY")
-    void detectsTypicalValuesAndPreservesTheirMeaning(Format format, String value) {
+    void detectsFormatOfTypicalValuesAndReformatsThemWithoutChangingMeaning(Format format, String value) {
         assertThat(Format.of(value)).isEqualTo(format);
         assertThat(Formats.check(format, value)).isNotInstanceOf(FormatCheck.Invalid.class);
         for (Reformatted result : List.of(Formats.pretty(format, value), Formats.minify(format, value))) {
@@ -150,7 +150,7 @@ class FormatTest {
 
     @ParameterizedTest
     @CsvSource({"22:22", "08:30:00", "2024-01-01 10:00:00", "'1,000'"})
-    void doesNotQuoteAmbiguousYamlNumbers(String text) {
+    void doesNotMinifyYamlIfThatWouldQuoteAnAmbiguousNumber(String text) {
         assertThat(Formats.minify(Format.YAML, "a: 1\nb: " + text))
                 .isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE));
     }

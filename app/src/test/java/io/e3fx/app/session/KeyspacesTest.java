@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Key counts and their load on the cluster. */
+/** Tests the key counts of a cluster's keyspaces, and the requests that they cost. */
 class KeyspacesTest {
 
     private static final String POLL_V2 = "/v2/members";

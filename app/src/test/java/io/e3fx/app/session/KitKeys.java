@@ -39,8 +39,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The keys of a new one-member cluster of the test kit. {@link #put}, {@link #node} and the like use
- * another client, which is neither recorded nor subject to the faults of {@link #traffic}. Thread-safe, except for {@link #use}.
+ * The keys of a new one-member cluster of the test kit. {@link #put}, {@link #node} and the like use another client,
+ * which is neither recorded nor subject to the faults of {@link #traffic}. Thread-safe, except for {@link #use}.
  */
 public final class KitKeys extends RecordedKeys {
 
@@ -113,7 +113,7 @@ public final class KitKeys extends RecordedKeys {
         IntStream.range(0, count).mapToObj(key).forEach(name -> putAll(Map.of(name, value)));
     }
 
-    /** In v3, writes all entries in one revision. */
+    /** Writes the entries: in one revision in v3, and one by one in v2. */
     public void putAll(Map<String, String> entries) {
         if (access.api() == ApiVersion.V2) {
             entries.forEach(this::put);

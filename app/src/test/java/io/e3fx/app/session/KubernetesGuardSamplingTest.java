@@ -87,7 +87,7 @@ class KubernetesGuardSamplingTest {
 
     @ParameterizedTest
     @CsvSource({"/z/own/s, true", "/z/own/s, false", "/z/a, true"})
-    void writeOfOwnKeyChecksInsideAndBesideItsDirectory(String object, boolean isListed) throws Exception {
+    void deletingKeyNamedLikeDirectoryDetectsObjectsBelowAndBesideIt(String object, boolean isListed) throws Exception {
         put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
         put(IntStream.range(0, 10).mapToObj(i -> "/z/b" + i), Bytes.of("plain"));
         put(Stream.of("/z/own", "/z/own/plain"), Bytes.of("plain"));

@@ -32,7 +32,10 @@ class MemberAddressesIT {
 
     private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
 
-    /** The server at the advertised URL has the same cluster and member ID, as a twin cluster does. */
+    /**
+     * The server at the advertised URL reports the same cluster and member IDs, but so would a separate cluster that
+     * was started with the same flags.
+     */
     @Test
     @Timeout(120)
     void usesOnlyEnteredAddressEvenWhileItIsDown(@TempDir Path folder) throws Exception {

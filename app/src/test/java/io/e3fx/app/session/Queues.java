@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Reads what a session reports, in virtual time. */
+/** Waits for the elements of a queue in virtual time. */
 public final class Queues {
 
     private Queues() {}
 
-    /** Advances the clock until there is an element. */
+    /** Advances the clock until the queue has an element, and takes that element. */
     public static <T> T take(TestKit kit, BlockingQueue<T> queue) throws InterruptedException {
         T next = kit.clock()
                 .await(Duration.ofSeconds(15), nanos -> Optional.ofNullable(queue.poll(nanos, TimeUnit.NANOSECONDS)))

@@ -40,7 +40,7 @@ public abstract class RecordedKeys extends ForwardingReads {
         writes = shared.writes;
     }
 
-    /** The paths passed to {@link #read} and {@link #list} since the last call. */
+    /** The paths passed to {@link #get} and {@link #list} since the last call. */
     public List<String> takeReads() {
         return take(reads);
     }

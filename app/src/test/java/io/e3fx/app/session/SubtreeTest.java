@@ -112,7 +112,7 @@ class SubtreeTest {
     }
 
     @Test
-    void includesDirectoriesOnlyOnRequest() throws Exception {
+    void v3SubtreeHasOnlyKeysFromWhichDirectoriesAreDerived() throws Exception {
         keys.put("/a", "1");
         keys.put("/a/b/c", "2");
         TreePath top = TreePath.of("/a");

@@ -85,7 +85,7 @@ class FileImportPlannerTest {
     }
 
     @Test
-    void stopsAtFileLimit() throws Exception {
+    void rejectsFolderThatExceedsTheFileLimit() throws Exception {
         Files.createDirectory(folder.resolve("d"));
         for (int i = 0; i < 4; i++) {
             Files.writeString(folder.resolve("d/" + i), "");

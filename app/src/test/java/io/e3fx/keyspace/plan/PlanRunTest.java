@@ -167,7 +167,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void listsKeysThatMoveOverwrites(ApiVersion api) throws Exception {
+    void countsKeysThatMoveOverwrites(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");

@@ -302,7 +302,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void restoresRemainingTtl() {
+    void undoOfTtlRemovalRestoresRemainingTtl() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
@@ -314,7 +314,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void restoresValueWithoutChangingTtl() {
+    void undoOfEditKeepsRenewedLease() {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
         keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));

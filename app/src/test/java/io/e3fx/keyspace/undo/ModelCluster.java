@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The second client of the model test. It uses the JSON gateway, so that the oracle shares no code with the app's writes. */
+/**
+ * The second client of the model test. It uses the JSON gateway, so that the oracle shares no code with the app's
+ * writes.
+ */
 final class ModelCluster implements AutoCloseable {
 
     /** The value and lease of a key. */

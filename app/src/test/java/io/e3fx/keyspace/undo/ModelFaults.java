@@ -3,14 +3,17 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.app.CuttableProxy;
 import java.util.regex.Pattern;
 
-/** Injects one network fault into an operation, and lets the other client write at the worst moment. Thread-safe. */
+/**
+ * Injects one network fault into an operation, and lets the other client write while the app waits for the affected
+ * response. Thread-safe.
+ */
 final class ModelFaults {
 
     enum Kind {
         NONE,
         DROP_REQUEST,
         DROP_RESPONSE,
-        /** The request arrives just before the app sends it again. */
+        /** The request arrives late, just before one of the app's next four requests. */
         DELAY_REQUEST,
         /** The request arrives after the operation has ended. */
         DELAY_PAST_END

@@ -42,7 +42,7 @@ final class ModelOracle {
     }
 
     /**
-     * The outcome of the groups that the user requested.
+     * The outcome of the requested groups of edits. The edits of a group must be applied in one revision.
      *
      * @param applied the groups that the app applied
      * @param preempted deletes that the other client made instead; after a lost response the app cannot tell the

@@ -83,7 +83,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         return apply("IMPORT " + values + " into " + directory + ", " + scope, preview, wanted, covered);
     }
 
-    /** Restores a key or directory of a backup that has these keys. */
+    /** Returns an operation that restores a key or directory from a backup that contains the keys in {@code saved}. */
     ModelOperation restore(KeyspaceSession backup, Map<String, Entry> saved, String path, Set<Long> revokedLeases)
             throws Exception {
         Map<String, Entry> wanted = new TreeMap<>();

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON or CBOR for custom resources. Immutable. */
+/**
+ * A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON or CBOR for custom resources.
+ * Immutable.
+ */
 public final class KubernetesObject {
 
     private static final Bytes MAGIC = Bytes.of("k8s\0");
@@ -60,8 +63,8 @@ public final class KubernetesObject {
     }
 
     /**
-     * Recognizes only CBOR or compact JSON with a UID, which is what the API server writes. A manifest stored by another
-     * application is treated as plain text.
+     * Recognizes only CBOR or compact JSON with a UID, which is what the API server writes. A manifest stored by
+     * another application is treated as plain text.
      */
     private static Optional<KubernetesObject> ofDocument(Bytes value) {
         boolean isJson = value.startsWith(JSON_START)

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Decodes protobuf without a schema, as {@code protoc --decode_raw} does: fields have numbers, and their types are guessed. */
+/**
+ * Decodes protobuf without a schema, as {@code protoc --decode_raw} does: fields have numbers, and their types are
+ * guessed.
+ */
 public final class Protobuf {
 
     /** Arbitrary bytes often parse as a protobuf message, but usually with implausibly large field numbers. */

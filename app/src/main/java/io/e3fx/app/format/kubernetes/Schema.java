@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The differences are only in the Go
- * source, so they are listed here.
+ * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The differences are only in
+ * the Go source, so they are listed here.
  *
- * <p>The build extracts {@code descriptors.pb} from {@code io.kubernetes:client-java-proto}, which has removed kinds, but lags behind
- * Kubernetes and lacks most beta versions. {@code api.pb} adds those; {@code src/build/kubernetes-api} updates it.
+ * <p>The build extracts {@code descriptors.pb} from {@code io.kubernetes:client-java-proto}, which still includes kinds
+ * that Kubernetes has removed, but lags behind Kubernetes and lacks most beta versions. {@code api.pb} adds the missing
+ * types; {@code src/build/kubernetes-api} updates it.
  */
 final class Schema {
 
@@ -29,8 +30,8 @@ final class Schema {
             """);
 
     /**
-     * Numbers and booleans that protobuf always stores and JSON omits when zero. Any other zero is shown: it may be an optional
-     * field that was set, such as {@code runAsUser}.
+     * Numbers and booleans that protobuf always stores and JSON omits when zero. Any other zero is shown: it may be an
+     * optional field that was set, such as {@code runAsUser}.
      */
     private static final Set<String> OMITTED_ZEROS = names("""
             stdin stdinOnce tty hostPort hostIPC hostNetwork hostPID nodePort healthCheckNodePort publishNotReadyAddresses
@@ -70,7 +71,9 @@ final class Schema {
             };
         }
 
-        /** Whether the number is a gap between the known fields. Kubernetes never reuses the number of a removed field. */
+        /**
+         * Whether the number is a gap between the known fields. Kubernetes never reuses the number of a removed field.
+         */
         boolean hasRemoved(int number) {
             return !fields.containsKey(number) && fields.keySet().stream().anyMatch(known -> known > number);
         }
@@ -83,8 +86,8 @@ final class Schema {
     private Schema() {}
 
     /**
-     * The type of an object. A beta version without a descriptor has the fields of its stable version. For any other kind without a
-     * descriptor, only the metadata is known.
+     * The type of an object. A beta version without a descriptor has the fields of its stable version. For any other
+     * kind without a descriptor, only the metadata is known.
      */
     static Type of(String apiVersion, String kind) {
         return packageOf(apiVersion)

@@ -25,8 +25,8 @@ import org.snakeyaml.engine.v2.events.StreamStartEvent;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Writes a tree of maps, lists, strings, {@code ByteString}s and other scalars with kubectl's key order and quoting. Unlike kubectl
- * it does not fold long lines, so that a search finds a phrase.
+ * Writes a tree of maps, lists, strings, {@code ByteString}s and other scalars with kubectl's key order and quoting.
+ * Unlike kubectl it does not fold long lines, so that a search finds a phrase.
  */
 final class YamlWriter {
 

@@ -30,8 +30,8 @@ record ClipboardKeys(List<TreePath> keys, TreeDrops.Kind kind) {
     Optional<TreePath> target(TreeLine line) {
         TreePath directory = directoryOf(line);
         boolean isInside = keys.stream().anyMatch(key -> directory.isAtOrBelow(key));
-        boolean isHome = kind == TreeDrops.Kind.MOVE
+        boolean isAlreadyThere = kind == TreeDrops.Kind.MOVE
                 && keys.stream().allMatch(key -> key.parent().equals(directory));
-        return keys.isEmpty() || isInside || isHome ? Optional.empty() : Optional.of(directory);
+        return keys.isEmpty() || isInside || isAlreadyThere ? Optional.empty() : Optional.of(directory);
     }
 }

@@ -111,7 +111,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     public void show(TreePath directory) {
-        // Do this even if the directory is already shown, because it may have been deleted and restored.
+        // Load the directory even if it is already shown, because it may have been deleted and restored.
         model.loader().ensureLoaded(directory);
         if (shown.equals(Optional.of(directory))) {
             return;

@@ -37,7 +37,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/** One line of the key tree: disclosure arrow, icon, name, value preview, and a child count or TTL. */
+/** One line of the key tree: disclosure arrow, icon, name, value preview, and a key count or TTL. */
 final class KeyCell extends HBox {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");

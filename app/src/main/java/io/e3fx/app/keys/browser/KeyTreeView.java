@@ -121,7 +121,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** The action of Enter and a double click. */
+    /** Handles Enter or a double click: opens a key, expands or collapses a directory, or retries a load. */
     private void activate(TreeLine line) {
         if (!line.isNode()) {
             model.loader().retry(line.row());

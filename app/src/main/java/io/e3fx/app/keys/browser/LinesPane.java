@@ -14,7 +14,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.input.ContextMenuEvent;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of the tree. Confined to the FX thread. */
+/** The scrolling pane that draws the visible lines of the key tree. Confined to the FX thread. */
 public final class LinesPane extends LineFlow<KeyCell> {
 
     private final Supplier<KeyCell> cellFactory;

@@ -19,7 +19,7 @@ final class OutgoingDrag {
     private final Scene scene;
     private final TreeDrops drops;
     private final Robot robot = new Robot();
-    private final DragExitDetector departure = new DragExitDetector();
+    private final DragExitDetector exitDetector = new DragExitDetector();
     private final Ticker ticking = new Ticker(Scheduler.SYSTEM, DragExitDetector.INTERVAL, this::poll);
     private final EventHandler<DragEvent> filter = this::observe;
     private boolean isDroppedInside;
@@ -39,9 +39,9 @@ final class OutgoingDrag {
     private void observe(DragEvent event) {
         var type = event.getEventType();
         if (type == DragEvent.DRAG_OVER) {
-            departure.over(new Point2D(event.getScreenX(), event.getScreenY()));
+            exitDetector.over(new Point2D(event.getScreenX(), event.getScreenY()));
         } else if (type == DragEvent.DRAG_EXITED) {
-            departure.exited(robot.getMousePosition());
+            exitDetector.exited(robot.getMousePosition());
         } else if (type == DragEvent.DRAG_DROPPED) {
             isDroppedInside = true;
             ticking.stop();
@@ -52,14 +52,14 @@ final class OutgoingDrag {
                 drops.writeFiles(); // The files were dropped outside before a poll noticed the exit.
             }
             // Windows may report no transfer mode even though Explorer took the files.
-            drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && departure.restsInside()));
+            drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && exitDetector.restsInside()));
         }
     }
 
     private void poll() {
         Window window = scene.getWindow();
         Rectangle2D bounds = new Rectangle2D(window.getX(), window.getY(), window.getWidth(), window.getHeight());
-        if (departure.poll() || !bounds.contains(robot.getMousePosition())) {
+        if (exitDetector.poll() || !bounds.contains(robot.getMousePosition())) {
             ticking.stop();
             drops.writeFiles();
         }

@@ -37,7 +37,7 @@ final class TreeDrag {
      */
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final Duration SPRING = Duration.millis(700);
+    private static final Duration EXPAND_DELAY = Duration.millis(700);
     private static final Duration SCROLL_TICK = Duration.millis(50);
     private static final double EDGE = 24;
     private static final double SCROLL_STEP = 14;
@@ -47,7 +47,7 @@ final class TreeDrag {
     private final DoubleFunction<TreeLine> lineAt;
     private final Consumer<Optional<TreePath>> mark;
     private final Scheduler clock;
-    private final PauseTransition spring = new PauseTransition(SPRING);
+    private final PauseTransition expandTimer = new PauseTransition(EXPAND_DELAY);
     private final Timeline scrolling;
     private Optional<List<TreePath>> dragged = Optional.empty();
     private TreeDrops.Kind kind = TreeDrops.Kind.MOVE;
@@ -80,7 +80,7 @@ final class TreeDrag {
         this.mark = mark;
         scrolling = new Timeline(new KeyFrame(SCROLL_TICK, _ -> scroll.accept(step)));
         scrolling.setCycleCount(Animation.INDEFINITE);
-        spring.setOnFinished(_ -> over.ifPresent(model::open));
+        expandTimer.setOnFinished(_ -> over.ifPresent(model::open));
     }
 
     void install(Region list) {
@@ -106,7 +106,6 @@ final class TreeDrag {
         });
     }
 
-    /** Sets the keys that are being dragged. */
     void setDragged(List<TreePath> keys) {
         dragged = Optional.of(keys);
     }
@@ -187,17 +186,17 @@ final class TreeDrag {
             drag.acceptTransferModes(isMove ? TransferMode.MOVE : TransferMode.COPY);
         }
         mark.accept(target);
-        springOver(line.state() == TreeLine.State.CLOSED ? Optional.of(line.key()) : Optional.empty());
+        expandAfterHover(line.state() == TreeLine.State.CLOSED ? Optional.of(line.key()) : Optional.empty());
         scrollNear(drag.getY(), list.getHeight());
         drag.consume();
     }
 
-    private void springOver(Optional<TreePath> directory) {
+    private void expandAfterHover(Optional<TreePath> directory) {
         if (!directory.equals(over)) {
             over = directory;
-            spring.stop();
+            expandTimer.stop();
             if (directory.isPresent()) {
-                spring.playFromStart();
+                expandTimer.playFromStart();
             }
         }
     }
@@ -216,7 +215,7 @@ final class TreeDrag {
 
     private void leave() {
         over = Optional.empty();
-        spring.stop();
+        expandTimer.stop();
         scrolling.stop();
         mark.accept(Optional.empty());
     }

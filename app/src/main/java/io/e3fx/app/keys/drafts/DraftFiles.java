@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class DraftFiles {
 
-    /** The limit for one file, which holds both the base and the edited value. Larger files stay on disk unread. */
+    /** The limit for one file, which holds both the base and the edited value. A larger file is treated as corrupt. */
     static final long MAX_FILE_BYTES = 64L * 1024 * 1024;
 
     private static final String SUFFIX = ".draft";

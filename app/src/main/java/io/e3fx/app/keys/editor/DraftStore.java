@@ -98,9 +98,9 @@ final class DraftStore {
     }
 
     private void attach(Page page) {
-        List<Draft> returning = List.copyOf(unowned.values());
+        List<Draft> restored = List.copyOf(unowned.values());
         unowned.clear();
-        page.take(returning);
+        page.take(restored);
         page.subscription = page.editor.draftsProperty().subscribe(_ -> scheduleWrite());
     }
 
@@ -211,10 +211,10 @@ final class DraftStore {
             this.listener = listener;
         }
 
-        void take(Collection<Draft> returning) {
-            editor.restore(returning);
-            if (!returning.isEmpty()) {
-                listener.restored(returning.stream().map(Draft::key).sorted().toList());
+        void take(Collection<Draft> restored) {
+            editor.restore(restored);
+            if (!restored.isEmpty()) {
+                listener.restored(restored.stream().map(Draft::key).sorted().toList());
             }
         }
     }

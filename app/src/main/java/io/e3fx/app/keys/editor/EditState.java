@@ -92,7 +92,7 @@ public sealed interface EditState {
     /** The state of the key on the server, relative to the draft's base. */
     sealed interface Theirs {
         /**
-         * No change since the draft's base.
+         * The key has not changed since the draft's base was read.
          *
          * @param directory the directory that replaced the key, if the user kept the draft anyway
          */

@@ -207,8 +207,8 @@ final class EditorBanner {
 
     private static String truncate(String text, int maxLength) {
         int end = Math.min(text.length(), maxLength);
-        boolean isHalf = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
-        return text.substring(0, isHalf ? end - 1 : end);
+        boolean splitsSurrogatePair = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
+        return text.substring(0, splitsSurrogatePair ? end - 1 : end);
     }
 
     private void showNote(Note note) {

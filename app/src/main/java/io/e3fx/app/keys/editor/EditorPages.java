@@ -18,8 +18,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Tracks which page the editor shows: the value, a diff or a merge. The page is remembered for each key that has a
- * draft. Confined to the FX thread.
+ * Tracks which of its pages the editor shows: the value, a diff or a merge. The choice is remembered for each key that
+ * has a draft. Confined to the FX thread.
  */
 final class EditorPages implements AutoCloseable {
 
@@ -196,11 +196,11 @@ final class EditorPages implements AutoCloseable {
     private void forget(Set<TreePath> drafts) {
         Optional<TreePath> shown = key();
         pages.entrySet().removeIf(entry -> {
-            boolean isOver = !drafts.contains(entry.getKey()) && !shown.equals(Optional.of(entry.getKey()));
-            if (isOver) {
+            boolean isObsolete = !drafts.contains(entry.getKey()) && !shown.equals(Optional.of(entry.getKey()));
+            if (isObsolete) {
                 end(entry.getValue());
             }
-            return isOver;
+            return isObsolete;
         });
     }
 }

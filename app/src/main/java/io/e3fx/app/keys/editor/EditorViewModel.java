@@ -100,7 +100,7 @@ public final class EditorViewModel {
         return draftKeys.getReadOnlyProperty();
     }
 
-    /** Blocks editing of keys that have a draft on another page. */
+    /** Blocks editing of the keys for which {@code isElsewhere} reports a draft on another page of the cluster. */
     void yieldTo(Predicate<TreePath> isElsewhere) {
         elsewhere = isElsewhere;
     }

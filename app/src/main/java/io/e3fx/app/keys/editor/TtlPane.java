@@ -124,8 +124,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Shows and polls the key's lease, if the API has leases. In such an API, a TTL change preserves the value on the
-     * server and always notifies watchers.
+     * Shows and polls the key's lease. Call only for the v3 API. Hides the option for a silent refresh, because a v3
+     * TTL change never resends the value and always notifies watchers.
      *
      * @param open shows the lease with the given ID
      */
@@ -207,7 +207,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElseGet(() -> texts.get("details.unknownTtl")));
             return;
         }
-        // A lease is not read while this pane is hidden, and may have been renewed since.
+        // Show an elapsed lease TTL as unknown: the lease is not polled while this pane is hidden, and may have been
+        // renewed.
         Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time))
                 .filter(time -> leaseRow.isEmpty() || !time.isNegative());
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))

@@ -20,7 +20,7 @@ final class EventRing {
     static final int MAX_EVENTS = 1_000;
 
     /** The limit on the total size of all values; negligible on a desktop machine. */
-    static final long MAX_CHARACTERS = 8L << 20;
+    static final long MAX_VALUE_BYTES = 8L << 20;
 
     private record Id(long modRevision, Bytes key) {
         static Id of(Event event) {
@@ -31,7 +31,7 @@ final class EventRing {
     private final Watch watch;
     private final NavigableMap<Id, ObservedEvent> events =
             new TreeMap<>(Comparator.comparingLong(Id::modRevision).thenComparing(Id::key));
-    private long characters;
+    private long valueBytes;
     private boolean isTruncated;
 
     EventRing(Watch watch) {
@@ -47,10 +47,10 @@ final class EventRing {
         ObservedEvent known = events.get(id);
         if (known == null || known.seenAt().isEmpty()) {
             events.put(id, seen);
-            characters += characters(seen) - (known == null ? 0 : characters(known));
+            valueBytes += valueBytes(seen) - (known == null ? 0 : valueBytes(known));
         }
-        while (events.size() > MAX_EVENTS || (characters > MAX_CHARACTERS && events.size() > 1)) {
-            characters -= characters(events.pollFirstEntry().getValue());
+        while (events.size() > MAX_EVENTS || (valueBytes > MAX_VALUE_BYTES && events.size() > 1)) {
+            valueBytes -= valueBytes(events.pollFirstEntry().getValue());
             isTruncated = true;
         }
         return true;
@@ -94,12 +94,12 @@ final class EventRing {
                         && watch.key().isAtOrBelow(key));
     }
 
-    private static long characters(ObservedEvent seen) {
-        return characters(Optional.of(seen.event().node()))
-                + characters(seen.event().prevNode());
+    private static long valueBytes(ObservedEvent seen) {
+        return valueBytes(Optional.of(seen.event().node()))
+                + valueBytes(seen.event().prevNode());
     }
 
-    private static long characters(Optional<KeyNode> node) {
+    private static long valueBytes(Optional<KeyNode> node) {
         return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
     }
 }

@@ -68,7 +68,7 @@ public final class EventsTool implements Tool {
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);
-        // A write's response may arrive after its watch event.
+        // Check again which changes are this app's own, because a write's response may arrive after its watch event.
         page.scope().watch(changes.journalProperty(), _ -> {
             view.table().redraw();
             watched.publish();

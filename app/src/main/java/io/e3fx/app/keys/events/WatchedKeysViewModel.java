@@ -22,7 +22,10 @@ import javafx.util.Subscription;
  */
 final class WatchedKeysViewModel implements AutoCloseable {
 
-    /** The notification delay. A write's response may arrive after its watch event; the delay also batches changes. */
+    /**
+     * The notification delay. It batches changes, and leaves time to recognize the app's own writes, whose responses
+     * may arrive after their watch events.
+     */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final MarkedKeys marked;

@@ -23,21 +23,27 @@ final class ChangeLog {
 
     static final int MAX_CHANGES = 250_000;
 
-    /** Only the user starts a read that goes further back. */
+    /** The most revisions that are read automatically. Older ones are read only at the user's request. */
     static final long MAX_CHEAP_REVISIONS = 2_500;
 
-    /** With etcd's default {@code --max-txn-ops}, a step into a bulk overwrite adds at most 32,000 changes. */
+    /**
+     * How many revisions further back each automatic read goes. With etcd's default {@code --max-txn-ops}, they hold at
+     * most 32,000 puts.
+     */
     private static final long STEP_REVISIONS = 250;
 
     /** The largest change in the number of keys that an automatic read may include. */
     private static final int MAX_COUNT_DIFFERENCE = 30_000;
 
-    /** Limits the sum of all automatic reads, each of which repeats the previous one. */
+    /**
+     * The most changes that all automatic reads together may receive. Each read receives the changes of the previous
+     * one again.
+     */
     private static final int MAX_CHEAP_CHANGES = 20_000;
 
     private static final long MAX_CHEAP_VALUE_BYTES = 32L << 20;
 
-    /** Aborts an automatic read on a cluster that allows larger transactions. */
+    /** An automatic read is aborted beyond this many changes, which is possible if {@code --max-txn-ops} was raised. */
     private static final int MAX_AUTOMATIC_CHANGES = 65_000;
 
     private final PastKeys past;

@@ -59,7 +59,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private List<Deletion> all = List.of();
     private TreePath path;
 
-    /** Lists the deletions. If the directory is gone, selects them all, since it may have been deleted in steps. */
+    /**
+     * Whether to preselect all deletions. Set if the directory no longer exists, since it may have been deleted in
+     * steps.
+     */
     private boolean selectsAll;
 
     /**
@@ -87,7 +90,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private void addControls() {
         Button search = ui.button("search", Icon.SEARCH, () -> {
-            // A restart would make etcd scan the same revisions again.
+            // Do not restart a running search of the same path, because etcd would scan the same revisions again.
             if (!searching().get() || !typedPath().equals(path)) {
                 searchIn(typedPath());
             }
@@ -217,7 +220,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return deleted.stream().mapToLong(DeletedKey::valueBytes).sum();
     }
 
-    /** Selects the innermost path that contains the wanted keys, so that a restore there includes them all. */
+    /**
+     * Opens the revision before the deletion. Selects the innermost path that contains the wanted keys, so that
+     * restoring that path includes them all.
+     */
     private void browse() {
         DeletedKey first = wanted().getFirst();
         TreePath common = commonPath(first.key(), wanted().getLast().key());

@@ -29,7 +29,7 @@ public final class HistoryCommands {
     private final TimeTravelViewModel travel;
 
     /**
-     * Requires a session that has a history.
+     * Creates the commands. The page's session must have a history.
      *
      * @param access records each restore in the journal
      */

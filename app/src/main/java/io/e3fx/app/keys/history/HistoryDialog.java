@@ -91,7 +91,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         return () -> past.versions(key, revisions);
     }
 
-    /** Selects the version before the current one. */
+    /** Lists the versions, and selects the one before the current version. */
     @Override
     void show(PastKeys.Changes result) {
         List<Event> found = result.changes();

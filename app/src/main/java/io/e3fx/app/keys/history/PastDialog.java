@@ -46,7 +46,10 @@ abstract class PastDialog<R> extends RequestDialog {
     private int searchCount;
     private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
 
-    /** Shows nothing until {@link #read} is called. {@code name} is the prefix of its texts and IDs. */
+    /**
+     * Creates a dialog that is empty until {@link #read} is called. {@code name} is the prefix of its bundle keys and
+     * node IDs.
+     */
     PastDialog(Page page, String name) {
         super(
                 page.host().window(),

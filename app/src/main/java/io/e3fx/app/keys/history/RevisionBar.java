@@ -52,7 +52,7 @@ final class RevisionBar extends VBox {
             }
         });
         further = new Controls(texts, "past").button("further", Icon.SEARCH, () -> {
-            // The button is about to be hidden.
+            // Move the focus away, because this button is about to be hidden.
             focus();
             model.searchFurther();
         });
@@ -83,7 +83,7 @@ final class RevisionBar extends VBox {
     }
 
     private void show(State state) {
-        // Other updates must not replace what the user is typing.
+        // Set the field only when the revision changes, so that other updates do not replace what the user is typing.
         if (state.revision() != shownRevision) {
             shownRevision = state.revision();
             revision.setText(Long.toString(shownRevision));

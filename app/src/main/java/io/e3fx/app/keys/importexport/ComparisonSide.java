@@ -24,7 +24,10 @@ interface ComparisonSide {
      */
     Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope);
 
-    /** Returns the subject of the task that applies the differences to the given directory. */
+    /**
+     * Returns the text that names the source or the given directory in the title of the task that applies the
+     * differences.
+     */
     String subject(String directory);
 
     /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */

@@ -96,7 +96,7 @@ public final class DifferencesViewModel implements AutoCloseable {
         selected.set(KeyTally.NONE);
     }
 
-    /** Preselects new and changed keys. The user must select deletions explicitly. */
+    /** Shows the differences with new and changed keys preselected. The user must select deletions explicitly. */
     private void show(Differences differences) {
         List<Row> rows = differences.list().stream()
                 .sorted(Comparator.comparing(KeyDifference::kind))

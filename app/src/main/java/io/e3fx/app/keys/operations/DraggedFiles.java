@@ -110,7 +110,10 @@ final class DraggedFiles implements AutoCloseable {
         }
     }
 
-    /** Ends the current drag. Files that were written are deleted now if they are unused, and otherwise by {@link #close}. */
+    /**
+     * Ends the current drag. Files that were written are deleted now if they are unused, and otherwise by
+     * {@link #close}.
+     */
     void release(boolean areUnused) {
         if (current.isPresent() && isWritten) {
             if (areUnused) {

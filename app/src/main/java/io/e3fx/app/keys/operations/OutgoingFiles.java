@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
+/**
+ * Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}.
+ */
 public final class OutgoingFiles {
 
     /** Keeps the data small enough to be written to disk during a drag. */
@@ -103,7 +105,7 @@ public final class OutgoingFiles {
         return List.copyOf(roots);
     }
 
-    /** Writes the files, which only their owner can read. */
+    /** Writes the files with owner-only permissions. */
     void write() throws IOException {
         for (Path directory : directories) {
             Folders.createPrivate(directory);

@@ -27,7 +27,7 @@ public final class PlanRows {
     public static List<Row> of(Plan plan) {
         Map<Key, PlanItem<?>> keys = new HashMap<>();
         Map<Key, PlanItem<?>> directories = new HashMap<>();
-        // A directory and its own key have the same bytes.
+        // Use two maps, because a directory and a key of the same name have equal Keys.
         plan.targets()
                 .items()
                 .forEach(item -> (item.source() instanceof DirectoryNode ? directories : keys)
@@ -41,7 +41,7 @@ public final class PlanRows {
                     case DirectoryNode directory ->
                         directories.getOrDefault(
                                 key, new PlanItem<>(directory, target.key(), PlanItem.TargetState.FREE));
-                    // In a copy to v2, a placeholder key is planned as a directory.
+                    // In a copy to v2, a directory marker key is planned as a directory.
                     case KeyRow row ->
                         row.path().isOwn() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
                 };

@@ -24,7 +24,7 @@ public final class PlanWarnings {
                 : context.failureMessages().apply(failure);
     }
 
-    /** The ranges that were not read; empty if there are none. */
+    /** Returns the warning about the ranges that were not read; empty if there are none. */
     public static String unreadable(Plan plan, Texts texts) {
         return texts.join(
                 ranges("plan.unreadable.source", plan.unreadable().source(), texts),

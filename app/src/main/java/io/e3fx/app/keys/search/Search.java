@@ -28,7 +28,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/** Collects the keys that match a query, without retaining their values. Run once, by one thread; any thread may read the hits. */
+/**
+ * Collects the keys that match a query, without retaining their values. Run once, by one thread; any thread may read
+ * the hits.
+ */
 final class Search implements TreeSink {
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;

@@ -57,7 +57,7 @@ final class SearchStatus extends VBox {
                         "names",
                         now -> now.isByPrefix() && now.state() instanceof State.Ended(End.Done _),
                         () -> model.search(form.input(), Trigger.ALL_NAMES)));
-        // These two are clicked during a search, so its progress must not move or replace them.
+        // Keep these links in a fixed row: they are clicked during a search, so progress updates must not move them.
         HBox fixed = new HBox(
                 link("values", this::offersValues, form::searchValues),
                 Nodes.spacer(),

@@ -24,7 +24,10 @@ import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/** Find: the field above the tree, the results that replace the tree, and the bookmarks. Confined to the FX thread. */
+/**
+ * The Find feature: the field above the tree, the results that replace the tree, and the bookmarks. Confined to the FX
+ * thread.
+ */
 public final class SearchTool {
     /** Focuses the Find field to search the whole cluster. */
     public static final AppCommand OPEN =

@@ -82,7 +82,10 @@ final class SearchViewModel implements AutoCloseable {
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
             new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
-    /** Events that arrived during the running search. They are applied afterwards, as it reads an earlier revision. */
+    /**
+     * Events that arrived during the running search. They are applied when it ends, because the search reads an earlier
+     * revision.
+     */
     private final List<Event> pending = new ArrayList<>();
 
     private Optional<NameCache> names = Optional.empty();

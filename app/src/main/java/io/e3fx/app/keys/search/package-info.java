@@ -1,4 +1,4 @@
-/** Cluster-wide search by name, value and TTL. The search itself is pure; the view-model runs it. */
+/** Cluster-wide search by name, value and TTL, and bookmarks. */
 @NullMarked
 package io.e3fx.app.keys.search;
 

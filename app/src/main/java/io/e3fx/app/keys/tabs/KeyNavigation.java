@@ -14,7 +14,9 @@ import javafx.scene.control.Button;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
-/** Back and Forward between visited keys: the commands, their buttons, and the mouse buttons. Confined to the FX thread. */
+/**
+ * Back and Forward between visited keys: the commands, their buttons, and the mouse buttons. Confined to the FX thread.
+ */
 final class KeyNavigation {
 
     private final KeyTreeViewModel keys;

@@ -197,7 +197,7 @@ public final class DirectoryCounts {
     private void count(TreePath directory) {
         isBusy = true;
         State state = state(directory);
-        // A lagging v2 member may respond without changes that the watch has already delivered.
+        // Require the count to include the last watched change: a lagging v2 member may respond without it.
         state.changedRevision = watchedRevision;
         KeyAccess keys = source.get();
         Instant start = now();

@@ -38,13 +38,16 @@ public final class DirectoryLoads {
 
     private static final long PROGRESS_NANOS = 100_000_000;
 
-    /** This many rows fill a screen, and are reported without delay. */
+    /** The first rows of a listing are reported as soon as this many have arrived, which is enough to fill a screen. */
     private static final int FIRST_ROWS = 50;
 
     /** Beyond this size, a listing is reported only when it has doubled, because each report sorts all of it. */
     private static final int MANY_ROWS = 10_000;
 
-    /** The child that a change affects. The change is direct if it is to the child itself, not to a key below it. */
+    /**
+     * The child of a directory that a change affects. {@code isDirect} is false if the change is to a key below that
+     * child.
+     */
     private record Affected(TreePath child, boolean isDirect) {}
 
     record Progress(int children, long bytes) {}

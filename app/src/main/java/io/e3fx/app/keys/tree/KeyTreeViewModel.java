@@ -21,7 +21,10 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** The visible lines of the key tree, which follow its loader, the watch and the expansion. Confined to the FX thread. */
+/**
+ * Provides the visible lines of the key tree, and updates them when directories are loaded, changed, expanded or
+ * collapsed. Confined to the FX thread.
+ */
 public final class KeyTreeViewModel {
 
     /** Notified when directories' children or keys change. */

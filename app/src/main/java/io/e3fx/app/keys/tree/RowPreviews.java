@@ -30,7 +30,7 @@ import javafx.util.Subscription;
 public final class RowPreviews {
 
     /**
-     * A list of rows on the screen.
+     * A view that displays rows, such as the tree or a directory's table.
      *
      * @param visible its visible entries; none while it is hidden
      * @param refresh shows its rows again
@@ -72,7 +72,7 @@ public final class RowPreviews {
     private boolean isReading;
 
     /**
-     * Loads nothing until a viewport is added.
+     * Creates a cache that loads nothing until a viewport is added.
      *
      * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
      * @param directoryFound receives each listed key that turns out to be a directory marker

@@ -83,7 +83,7 @@ public record TreeEntry(
         return key.label();
     }
 
-    /** Whether listings omit this entry. */
+    /** Whether the name begins with an underscore, so that v2 listings omit this entry. */
     public boolean isHidden() {
         return V2Names.isHidden(key);
     }

@@ -20,7 +20,9 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Reads directories into the {@link KeyTree}, and knows which are incomplete or outdated. Confined to the FX thread. */
+/**
+ * Reads directories into the {@link KeyTree}, and knows which are incomplete or outdated. Confined to the FX thread.
+ */
 public final class TreeLoader {
     private final TreePath top;
     private final ObjectProperty<KeyTree> tree;
@@ -29,7 +31,7 @@ public final class TreeLoader {
     private final Consumer<Set<TreePath>> onChanged;
     private final DirectoryLoads loads;
     private final Rereads rereads;
-    /** The last row of each directory whose load failed or was cancelled. */
+    /** The placeholder row of each directory whose load failed, was cancelled or found too many children. */
     private final Map<TreePath, TreeRow> placeholders = new HashMap<>();
     /** The directories that have not been reloaded since the last gap in the watch. */
     private final Set<TreePath> outdated = new HashSet<>();
@@ -58,7 +60,7 @@ public final class TreeLoader {
         return rereads;
     }
 
-    /** Whether rows are awaited, or the top directory could not be read. */
+    /** Whether a load has yet to report its first rows, or the top directory could not be read. */
     boolean lacksFirstRows() {
         return loads.awaitsFirstRows() || (tree.get().listed(top).isEmpty() && placeholders.containsKey(top));
     }
@@ -120,7 +122,10 @@ public final class TreeLoader {
         onChanged.accept(directories);
     }
 
-    /** Reads in flight are repeated: at once if the source has changed, otherwise when they finish. */
+    /**
+     * Marks all loaded directories as outdated, and repeats the reads in flight: at once if the source has changed,
+     * otherwise when they finish.
+     */
     void markOutdated(boolean isNewSource) {
         if (isNewSource) {
             loads.restart();
@@ -142,7 +147,10 @@ public final class TreeLoader {
         tree.set(KeyTree.empty(false));
     }
 
-    /** Applies events to the tree, and retains them for the listings in flight. */
+    /**
+     * Applies events to the tree. Changes that drop out of the tree's replay buffer are saved for the listings in
+     * flight.
+     */
     KeyTree.Step apply(List<Event> events) {
         KeyTree.Step step = tree.get().apply(events);
         step.evicted().forEach(loads::retain);

@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The selected rows of the tree or the search results, and what they mean to a command. Confined to the FX thread. */
+/**
+ * The selected rows of the tree or of the search results, and the paths that commands act on. Confined to the FX
+ * thread.
+ */
 public final class TreeSelection {
     /** How selecting a line affects the existing selection. */
     public enum SelectMode {
@@ -40,8 +43,9 @@ public final class TreeSelection {
     }
 
     /**
-     * The selected paths that still exist, sorted. A path includes the keys below it, unless it is an {@linkplain TreePath#own
-     * own key}. Every v3 key that a search found is one, because the search may not have reached the keys below it.
+     * Returns the selected paths that still exist, sorted. A path includes the keys below it, unless it is an
+     * {@linkplain TreePath#own own key}. A v3 key from the search results is always returned as an own key, so that a
+     * command cannot affect keys below it that the search has not shown.
      */
     List<TreePath> targets() {
         if (found.isEmpty()) {

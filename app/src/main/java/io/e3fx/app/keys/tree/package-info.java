@@ -1,4 +1,4 @@
-/** The model of the key tree: loaded directories, filter and selection, kept current by watch events. */
+/** The model of the key tree: loaded directories, key counts and selection, kept current by watch events. */
 @NullMarked
 package io.e3fx.app.keys.tree;
 

@@ -74,7 +74,7 @@ public final class ChangeTexts {
                 });
     }
 
-    /** Appends the failure that stopped the task, or else its first one. */
+    /** Appends the failure that stopped the task to the summary, or else the task's first failure. */
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isFatal))

@@ -168,7 +168,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         }
     }
 
-    /** Selects the row of a key, or its last known place if the cluster cannot be read. */
+    /** Selects the row of a key. If the cluster cannot be read, uses the path at which the key was last listed. */
     static void reveal(Page page, Key key) {
         KeyAccess access = page.cluster().access();
         Consumer<TreePath> reveal = page.cluster().keys()::reveal;

@@ -52,7 +52,10 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
                 .getValue();
     }
 
-    /** Scans the entry only during NOSPACE, because it can be very large. */
+    /**
+     * Returns the kind of write that the undo or redo needs. The entry can be very large, so it is scanned only during
+     * a NOSPACE alarm, when deletes are allowed but puts are not.
+     */
     private Need need(JournalEntry entry, Direction direction) {
         return page.availability().isOutOfSpace() && UndoRun.onlyDeletes(entry, direction) ? Need.DELETE : Need.PUT;
     }

@@ -7,10 +7,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts the changes of one watch by key and by prefix, and decides when they are too many. Thread-safe. */
+/** Counts the changes of one watch by key and by prefix, and reports when they exceed a limit. Thread-safe. */
 public final class ActivityMeter {
 
-    /** The limit for one window, as is {@link #MAX_BYTES}. */
+    /** A measurement stops if one sliding window has more changes than this, or more bytes than {@link #MAX_BYTES}. */
     public static final int MAX_CHANGES = 200_000;
 
     public static final long MAX_BYTES = 100 << 20;
@@ -27,7 +27,7 @@ public final class ActivityMeter {
     }
 
     /**
-     * The top lists at the end of a second.
+     * The most written prefixes and keys at the end of a second.
      *
      * @param prefixes the watched prefix, and those below it that end with the separator
      * @param isRestricted whether keys that the user may not read are missing
@@ -73,7 +73,10 @@ public final class ActivityMeter {
         return keys.heapBytes() + prefixes.heapBytes() > MAX_HEAP_BYTES ? Optional.of(Stop.MEMORY) : Optional.empty();
     }
 
-    /** Ends a second. All changes up to the cluster's revision must arrive within {@link #MAX_LAG_SECONDS}. */
+    /**
+     * Ends the current second and returns the rates. If a change up to {@code clusterRevision} arrives more than
+     * {@link #MAX_LAG_SECONDS} later, {@link #add} reports {@link Stop#BEHIND}.
+     */
     synchronized Rates endSecond(long clusterRevision) {
         clusterRevisions.add(clusterRevision);
         if (clusterRevisions.size() > MAX_LAG_SECONDS) {

@@ -30,7 +30,10 @@ public final class ClusterActivity {
         this.hasLeader = hasLeader;
     }
 
-    /** Reports the rates every second until it must stop. It never resumes, because a backlog would look like a burst. */
+    /**
+     * Reports the rates every second, until a limit is exceeded or the member disconnects. The watch is never resumed,
+     * because its backlog would look like a burst of writes.
+     */
     public Stop run(Bytes prefix, Consumer<Rates> sink) throws EtcdException, InterruptedException {
         Scheduler clock = calls.scheduler();
         try (WriteWatch watch = new WriteWatch(calls, prefix)) {

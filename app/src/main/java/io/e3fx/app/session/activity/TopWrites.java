@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Ranks names by their writes in a sliding window. Every name in the window is counted, so the ranking is exact, and the
- * caller must limit {@link #heapBytes}. Not thread-safe.
+ * Ranks names by their writes in a sliding window. Every name in the window is counted, so the ranking is exact, and
+ * the caller must limit {@link #heapBytes}. Not thread-safe.
  */
 public final class TopWrites {
 
@@ -62,7 +62,10 @@ public final class TopWrites {
         return heapBytes;
     }
 
-    /** Returns the top rows by each measure, ordered by name. If there is space, an idle row stays until its history is flat. */
+    /**
+     * Ends the current second and returns the top rows by each measure, ordered by name. If there is space, an idle row
+     * stays listed until its history contains no writes.
+     */
     List<Row> endSecond() {
         seconds.add(current);
         Map<Bytes, Row> rows = new TreeMap<>();

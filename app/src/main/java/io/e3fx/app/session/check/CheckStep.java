@@ -2,7 +2,7 @@ package io.e3fx.app.session.check;
 
 /** The steps of a connection check, in order. */
 public enum CheckStep {
-    /** The SSH host accepts the login, or the tunnel command listens. Skipped for a direct connection. */
+    /** The SSH host accepts the login, or the tunnel command opens its port. Skipped for a direct connection. */
     SSH,
     /** The host name resolves. Skipped with SSH, where the SSH host resolves it. */
     DNS,

@@ -160,7 +160,7 @@ public record ConnectionSettings(
         return environment.scheduler();
     }
 
-    /** Absent for a direct connection. */
+    /** Returns the tunnel's route; absent for a direct connection. */
     public Optional<Route> route() {
         return via.map(ProcessTunnel::route);
     }
@@ -169,7 +169,7 @@ public record ConnectionSettings(
         return route().map(route -> route instanceof Route.Ssh login ? login.host() : null);
     }
 
-    /** Keeps the tunnel open, if there is one. */
+    /** Keeps the tunnel, if there is one, open until the returned hold is closed. */
     public ProcessTunnel.Hold hold() {
         return via.map(ProcessTunnel::hold).orElse(() -> {});
     }
@@ -257,8 +257,8 @@ public record ConnectionSettings(
                         : Stream.empty())
                 .filter(prefix -> prefix.endsWith("/"))
                 .toList();
-        boolean isFree = roles.isEmpty() || directories.contains("/") || directories.isEmpty();
-        return isFree ? start : TreePath.of(directories.getFirst().replaceFirst("/$", ""));
+        boolean keepsStart = roles.isEmpty() || directories.contains("/") || directories.isEmpty();
+        return keepsStart ? start : TreePath.of(directories.getFirst().replaceFirst("/$", ""));
     }
 
     public ConnectionSettings with(WriteCaution caution) {
@@ -386,7 +386,10 @@ public record ConnectionSettings(
                 && endpoints.stream().anyMatch(Endpoint::isSecure);
     }
 
-    /** Returns the path of a key with this connection's separator, which is never that of an own key. */
+    /**
+     * Returns the key's path, split at this connection's separator. The path is never marked as an
+     * {@linkplain TreePath#own own key}.
+     */
     public TreePath path(Key key) {
         return TreePath.of(key.bytes(), separator());
     }

@@ -3,7 +3,9 @@ package io.e3fx.app.session.connection;
 import io.e3fx.client.WriteRule;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Whether a connection may change anything at all. Keys are also subject to the {@code KubernetesGuard}. Thread-safe. */
+/**
+ * Whether a connection may change anything at all. Keys are also subject to the {@code KubernetesGuard}. Thread-safe.
+ */
 public final class ConnectionWriteRule implements WriteRule {
     /** Whether writes are allowed and, if not, why. */
     public enum State {

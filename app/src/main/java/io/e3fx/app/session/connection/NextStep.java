@@ -65,10 +65,7 @@ enum NextStep {
         this.phrases = List.of(phrases);
     }
 
-    /**
-     * Returns the step for an error. The message takes precedence, because the client gives several v3 errors the same
-     * v2 code.
-     */
+    /** Returns the step for an error. The message takes precedence over the error code, because it is more specific. */
     static NextStep of(EtcdError error) {
         return of(error.message())
                 .or(() -> V2ErrorTexts.nextStep(error).map(NextStep::valueOf))

@@ -119,7 +119,10 @@ public final class PastKeys {
         return new Deletions(collector.deletions(), coverage, collector.isCut());
     }
 
-    /** Throws {@link TooLargeException} as soon as there are more than {@code maxChanges}. */
+    /**
+     * Returns all changes at or below a path. Throws {@link TooLargeException} as soon as there are more than
+     * {@code maxChanges}.
+     */
     public Log log(TreePath path, long maxRevisions, int maxChanges) throws EtcdException, InterruptedException {
         List<KeyChange> changes = new ArrayList<>();
         AtomicLong valueBytes = new AtomicLong();

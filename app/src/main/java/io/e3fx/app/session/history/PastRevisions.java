@@ -22,12 +22,15 @@ public interface PastRevisions {
         }
     }
 
-    /** Returns the range of readable revisions. Blocks; needs only two requests if {@code knownOldest} is unchanged. */
+    /**
+     * Returns the range of readable revisions. Blocks; needs only two requests if {@code knownOldest} is still
+     * readable.
+     */
     Range available(long knownOldest) throws EtcdException, InterruptedException;
 
     /**
-     * The keys at a positive revision. Reads report lease IDs but no TTLs, and fail if the revision is not available. Writes
-     * are rejected.
+     * The keys at a positive revision. Reads report lease IDs but no TTLs, and fail if the revision is not available.
+     * Writes are rejected.
      */
     KeyAccess keysAt(long revision);
 }

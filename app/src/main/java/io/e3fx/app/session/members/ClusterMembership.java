@@ -28,7 +28,9 @@ public final class ClusterMembership {
     public sealed interface Outcome {
         record Applied(List<Member> members) implements Outcome {}
 
-        /** Nothing was sent: the current plan has an obstacle or differs from the confirmed one, or the user cancelled. */
+        /**
+         * Nothing was sent: the current plan has an obstacle or differs from the confirmed one, or the user cancelled.
+         */
         record NotSent(MembershipPlan current) implements Outcome {}
 
         /** etcd's {@code --strict-reconfig-check} has rejected the change. */
@@ -66,14 +68,15 @@ public final class ClusterMembership {
             return new Outcome.NotSent(plan);
         }
         V3Client receiver = client.via(endpoint(plan.receivers().getFirst()));
-        // The poll's list may be from a stale member. The receiver has caught up since.
+        // The polled member list may be stale. Read it again from the receiver, which has just served a linearizable
+        // read.
         if (!hasSameRoles(cluster, receiver.members().value()) || isCancelled.getAsBoolean()) {
             return new Outcome.NotSent(plan);
         }
         try {
             return new Outcome.Applied(receiver.change(change).value());
         } catch (OutcomeUnknownException lost) {
-            // This rejection has the same gRPC status as a timeout.
+            // etcd's "unhealthy cluster" rejection arrives here, because it has the same gRPC status as a timeout.
             return lost.details().contains("unhealthy cluster")
                     ? new Outcome.Unhealthy()
                     : lookUp(change).orElseThrow(() -> lost);
@@ -87,13 +90,17 @@ public final class ClusterMembership {
                         .collect(Collectors.toMap(ObservedMember::id, ObservedMember::isLearner)));
     }
 
-    /** A member that was just partitioned still reports its leader, but cannot serve a linearizable read. */
+    /**
+     * Returns the member's ID if it cannot serve a linearizable read. This detects a member that was just partitioned
+     * and still reports a leader.
+     */
     private Optional<String> idIfStalled(ObservedMember member) throws InterruptedException {
         try {
             var _ = pollClient.via(endpoint(member)).confirm();
             return Optional.empty();
         } catch (EtcdException failure) {
-            // etcd checks permissions and the CORRUPT alarm after the member has caught up.
+            // A rejection shows that the member has caught up: only then does etcd check permissions and the CORRUPT
+            // alarm.
             return failure instanceof RejectedException ? Optional.empty() : Optional.of(member.id());
         }
     }
@@ -107,7 +114,7 @@ public final class ClusterMembership {
                     return Optional.of(new Outcome.Applied(members));
                 }
             } catch (EtcdException _) {
-                // The change may have caused an election.
+                // Try again, because the change may have caused an election.
             }
         }
         return Optional.empty();

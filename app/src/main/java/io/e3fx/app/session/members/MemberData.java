@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The keys in one member's own store, which can be read without a quorum. They may lack committed writes, so they are only
- * for display: plans, exports and backups read {@code KeyspaceSession.keys}.
+ * The keys in one member's own store, which can be read without a quorum. They may lack committed writes, so they are
+ * only for display: plans, exports and backups read {@code KeyspaceSession.keys}.
  *
  * @param endpoint the member
  * @param revision the revision that it had applied, at which all keys are read
@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
 
-    /** Finds a member's data. */
     @FunctionalInterface
     public interface Source {
 

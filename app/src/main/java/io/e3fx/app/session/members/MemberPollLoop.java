@@ -82,7 +82,7 @@ public final class MemberPollLoop implements Runnable {
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
                 boolean wasDenied = isDenied;
-                // Members that require a login are not asked again until the user reconnects.
+                // If even the member list was denied, do not poll again until the user reconnects.
                 if (!wasDenied || !view.members().isEmpty() || !watch.isSuspended()) {
                     isDenied = false;
                     view = poll(false);
@@ -128,7 +128,7 @@ public final class MemberPollLoop implements Runnable {
                         && !member.route().report().isRunning())) {
             return view;
         }
-        // The connections of an e3fx member show only in the difference between two readings.
+        // Poll again: an e3fx leader's connected peers can be derived only from two readings of its heartbeat counters.
         access.scheduler().sleep(PeerConnections.MIN_INTERVAL);
         return poll(false);
     }

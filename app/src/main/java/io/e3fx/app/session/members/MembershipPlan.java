@@ -38,7 +38,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
         }
     }
 
-    /** The first one that applies is reported. */
+    /** The reasons why a change may not be made. The first reason that applies is reported. */
     public enum Obstacle {
         PROXY,
         NO_QUORUM,
@@ -62,7 +62,10 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
                 cluster.voters().stream().filter(this::counts).count());
     }
 
-    /** A new voter counts as down, and so does one that gives up a URL at which other voters may reach it. */
+    /**
+     * Returns the quorum after the change. A new voter counts as down. So does a voter that loses a peer URL, because
+     * the other voters may be reaching it at that URL.
+     */
     public Quorum after() {
         Quorum now = before();
         int healthy = targetIs(this::counts) ? 1 : 0;
@@ -79,7 +82,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
         return Stream.of(Obstacle.values()).filter(this::applies).findFirst();
     }
 
-    /** The members that can take the request, best first: the leader, and last the member that is changed. */
+    /** Returns the healthy voters to which the change can be sent: the leader first, and the affected member last. */
     public List<ObservedMember> receivers() {
         return cluster.voters().stream()
                 .filter(member -> member.observedState().isConnected() && isHealthy(member))
@@ -121,7 +124,10 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
         return target().filter(condition).isPresent();
     }
 
-    /** Peers stay connected to a frozen process, so their report counts only for a member without a known address. */
+    /**
+     * Whether the member is healthy. The peers' report that it is running counts only if the app knows no address for
+     * it, because peers also stay connected to a frozen process.
+     */
     private boolean isHealthy(ObservedMember member) {
         return member.observedState() == ObservedState.UNREACHABLE
                 ? member.clientUrl().isEmpty() && member.route().report().isRunning()

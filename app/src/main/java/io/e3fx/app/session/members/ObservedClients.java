@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /**
  * The clients of all members, the busiest first.
  *
- * @param missing by name, the members whose clients are not included
+ * @param missing the names of the members whose clients are not included, each with the reason
  */
 public record ObservedClients(List<ClientReport> clients, SortedMap<String, Gap> missing) {
     private static final int NOT_FOUND = 404;

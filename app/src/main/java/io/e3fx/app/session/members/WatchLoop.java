@@ -56,7 +56,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private boolean wasDown;
 
     /**
-     * The stream that has caught up; {@code isBehind} is set if it falls behind again. Both fields are guarded by
+     * The current stream once it has caught up, and otherwise null. This field and the next three are guarded by
      * {@code this}.
      */
     private @Nullable WatchStream caughtUp;
@@ -133,7 +133,10 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         return isSuspended;
     }
 
-    /** Makes an open watch authenticate again: members check credentials only when a watch is opened. */
+    /**
+     * Closes the current stream, so that the loop opens a new one. Members check credentials only when a watch is
+     * opened.
+     */
     void closeStream() {
         WatchStream stream = current;
         if (stream != null) {

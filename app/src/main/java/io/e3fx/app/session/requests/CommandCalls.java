@@ -31,18 +31,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The calls for etcdctl and curl commands, with the bounds that protect the cluster. All of them block. Thread-safe. */
+/**
+ * Sends the v3 requests of typed etcdctl and curl commands, within limits that protect the cluster. Requests block.
+ * Thread-safe.
+ */
 public record CommandCalls(V3Calls calls) {
 
     public static final int MAX_KEYS = 1000;
 
-    /** The most keys in a range that etcd has to load completely: to sort or filter it, or to return previous values. */
+    /**
+     * The most keys in a range that etcd has to load completely: to sort or filter it, or to return previous values.
+     */
     public static final int MAX_LOADED_KEYS = 10_000;
 
     public static final int MAX_COMPLETIONS = 16;
     private static final long MAX_RANGE_BYTES = 16 << 20;
 
-    /** The message of a valid gateway request that can read or delete many keys. */
+    /** Parses a gateway request that can read or delete many keys; empty for an invalid request or any other method. */
     public static Optional<Message> parse(RawRequest request) {
         return GatewayCall.of(request)
                 .map(GatewayCall::payload)
@@ -116,7 +121,10 @@ public record CommandCalls(V3Calls calls) {
         return calls.call(method, bounded.build());
     }
 
-    /** Sends a gateway request with the same limits; absent, and not sent, if none applies to its method. */
+    /**
+     * Sends a gateway range, delete or transaction within this class's limits. For any other request, sends nothing and
+     * returns empty.
+     */
     public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
         return switch (parse(request).orElse(null)) {
             case RangeRequest range -> Optional.of(raw(send(V3Method.RANGE, range)));
@@ -164,7 +172,7 @@ public record CommandCalls(V3Calls calls) {
                         && (range.getLimit() <= 0 || range.getLimit() > MAX_KEYS));
     }
 
-    /** Whether {@link #MAX_KEYS} has cut a range in this response. */
+    /** Whether a range in this response was truncated at {@link #MAX_KEYS}. */
     public static boolean isCut(Message response) {
         return response instanceof TxnResponse txn
                 ? txn.getResponsesList().stream().anyMatch(one -> isCut(one.getResponseRange()))

@@ -12,12 +12,12 @@ public interface RawRequests {
     record Response(RawReply reply, Duration duration) {}
 
     /**
-     * Sends a request, within the limits of {@link CommandCalls}, and waits for the response. It is retried at another member only if it is a read or was not
-     * sent. Interruption cancels it, and leaves the outcome of a write unknown.
+     * Sends a request, within the limits of {@link CommandCalls}, and waits for the response. It is retried at another
+     * member only if it is a read or was not sent. Interruption cancels it, and leaves the outcome of a write unknown.
      */
     Response run(RawRequest request) throws EtcdException, InterruptedException;
 
-    /** Returns a sender that first checks the requests that may change keys. */
+    /** Returns a sender that lets the guard check each request before it is sent. */
     default RawRequests guardedBy(KubernetesGuard guard) {
         return request -> {
             guard.check(request);

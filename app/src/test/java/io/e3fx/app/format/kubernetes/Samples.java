@@ -32,7 +32,7 @@ public final class Samples {
         return message;
     }
 
-    /** An object in its envelope. */
+    /** Builds a Kubernetes object as it is stored: the magic bytes, then its type and fields. */
     public static Bytes object(String apiVersion, String kind, ByteString fields) {
         return Bytes.of("k8s\0")
                 .concat(Bytes.of(

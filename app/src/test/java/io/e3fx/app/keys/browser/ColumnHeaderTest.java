@@ -139,7 +139,7 @@ class ColumnHeaderTest {
         WaitForAsyncUtils.waitForFxEvents();
     }
 
-    /** Only the event's scene coordinates matter. */
+    /** Creates a primary-button event {@code distance} pixels to the right of a point in scene coordinates. */
     private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance) {
         return new MouseEvent(
                 type,

@@ -164,7 +164,7 @@ class LinesPaneTest {
         assertThat(model.isOpen(TreePath.of("/d"))).isFalse();
     }
 
-    /** The headless platform does not add modifier keys to mouse events. */
+    /** Fires a Shortcut+click directly, because the headless platform does not add modifier keys to mouse events. */
     private static void pressWithShortcut(KeyCell cell) {
         cell.fireEvent(new MouseEvent(
                 MouseEvent.MOUSE_PRESSED,

@@ -62,14 +62,14 @@ class EditorViewModelTest {
     @Test
     void doesNotReadKnownDirectory() {
         KeyNode directory = KeyNodes.directory("/large", 3);
-        EditorViewModel withKnownSize = new EditorViewModel(
+        EditorViewModel withKnownDirectory = new EditorViewModel(
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.path().equals(key)));
-        withKnownSize.select(Optional.of(TreePath.of("/large")));
-        assertThat(withKnownSize.stateProperty().get().shown()).contains(directory);
-        withKnownSize.select(Optional.of(TreePath.of("/k")));
+        withKnownDirectory.select(Optional.of(TreePath.of("/large")));
+        assertThat(withKnownDirectory.stateProperty().get().shown()).contains(directory);
+        withKnownDirectory.select(Optional.of(TreePath.of("/k")));
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 
@@ -218,7 +218,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void keyInOpenTabIsUpdatedByWatchAndShownWithoutReloading() {
+    void keyInOpenTabIsUpdatedByWatchAndShownImmediately() {
         keys.put("/k", "old");
         keys.put("/other", "x");
         editor.select(Optional.of(TreePath.of("/k")));

@@ -77,7 +77,7 @@ class EventRingTest {
 
     @Test
     void limitsTotalValueSize() {
-        String large = "x".repeat((int) EventRing.MAX_CHARACTERS / 2);
+        String large = "x".repeat((int) EventRing.MAX_VALUE_BYTES / 2);
         for (int index = 1; index <= 3; index++) {
             ring.add(seen(KeyNodes.set(KeyNodes.key("/app/a", large, index))));
         }

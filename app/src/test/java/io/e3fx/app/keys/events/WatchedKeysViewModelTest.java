@@ -78,19 +78,19 @@ class WatchedKeysViewModelTest {
 
     @Test
     void delaysChangeNotification() {
-        WatchedKeysViewModel patient = new WatchedKeysViewModel(
+        WatchedKeysViewModel delayed = new WatchedKeysViewModel(
                 marked,
                 event -> own.contains(event.node().modRevision()),
                 WatchedKeysViewModel.PAUSE,
                 new Background(_ -> {}, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock());
         marked.toggle(TreePath.of("/key"));
-        patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
-        patient.publish();
-        assertThat(patient.unseenProperty().get()).isEmpty();
+        delayed.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
+        delayed.publish();
+        assertThat(delayed.unseenProperty().get()).isEmpty();
         kit.clock().advance(WatchedKeysViewModel.PAUSE);
-        patient.publish();
-        assertThat(patient.unseenProperty().get()).hasSize(1);
+        delayed.publish();
+        assertThat(delayed.unseenProperty().get()).hasSize(1);
     }
 
     @Test

@@ -53,7 +53,7 @@ class DeletedValuesTest {
     }
 
     @Test
-    void returnsNoValuesAfterCompactionOrMissingKey() throws Exception {
+    void returnsNothingIfAKeyIsMissingAndFailsAfterCompaction() throws Exception {
         keys.putAll(Map.of("/a", "1", "/b", "1"));
         keys.delete("/a");
         keys.delete("/b");

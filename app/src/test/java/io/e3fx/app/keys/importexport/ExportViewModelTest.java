@@ -92,7 +92,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void defaultFormatKeepsEveryKey() {
+    void defaultsToAFormatThatCanRepresentEveryKey() {
         keys.put("/app/a", "1");
         assertDefault(FileFormat.NESTED_JSON, 1);
         keys.put("/app/binary", Bytes.of(new byte[] {(byte) 0xff}));

@@ -168,7 +168,7 @@ class DialogsTest {
         assertThat(robot.lookup(texts.get("files.tooMany", 500)).tryQuery()).isPresent();
     }
 
-    /** Returns the list that collects the started plans. */
+    /** Opens the dialog for a dropped file, and returns the list that collects the plans that it starts. */
     private List<Plan> drop(FxRobot robot, Path file, TreePath directory) {
         FileImportPlanner files = new FileImportPlanner(List.of(file), OperationLimits.defaults());
         Planner planner = new Planner(keys, OperationLimits.defaults(), kit.clock());

@@ -255,7 +255,7 @@ class SearchViewModelTest {
                 .extracting(Hit::key)
                 .containsExactly(TreePath.of("/app").own());
 
-        // The cache reports the changed key first.
+        // Repeat the search after a change, because the name cache reports changed keys first.
         watch(keys.put("/app/a", "new"));
         model.repeat();
         deliverHits();

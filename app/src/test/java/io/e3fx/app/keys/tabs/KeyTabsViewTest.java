@@ -81,7 +81,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void overflowKeepsActiveTabVisibleAndListsAllTabs(FxRobot robot) throws Exception {
+    void overflowKeepsActiveTabVisibleAndShowsTabMenu(FxRobot robot) throws Exception {
         robot.interact(
                 () -> IntStream.range(0, 20).forEach(number -> model.open(TreePath.of("/directory/key" + number))));
         assertVisible("/directory/key19");

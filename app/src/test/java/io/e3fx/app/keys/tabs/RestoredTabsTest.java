@@ -22,7 +22,7 @@ class RestoredTabsTest {
 
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
-    private final RestoredTabs returning = new RestoredTabs(
+    private final RestoredTabs restored = new RestoredTabs(
             tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), TreePath.ROOT);
     private OpenTabs remembered = OpenTabs.none();
 
@@ -64,13 +64,13 @@ class RestoredTabsTest {
         tabs.open(TreePath.of("/a"));
         tabs.show(TreePath.of("/d"));
         assertThat(remembered).isEqualTo(new OpenTabs(List.of(TreePath.of("/a")), Optional.empty()));
-        returning.close();
+        restored.close();
         tabs.close(_ -> true);
         assertThat(remembered.paths()).containsExactly(TreePath.of("/a"));
     }
 
     private void open(List<String> paths, String shown) {
-        returning.open(
+        restored.open(
                 new OpenTabs(paths.stream().map(TreePath::of).toList(), Optional.of(TreePath.of(shown))),
                 now -> remembered = now);
     }

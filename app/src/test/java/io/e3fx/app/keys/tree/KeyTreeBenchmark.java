@@ -110,7 +110,7 @@ class KeyTreeBenchmark {
         keys.directories = directories;
         int lines = 1 + directories + directories * count;
         robot.interact(() -> model.open(TreePath.ROOT));
-        await("the root", () -> model.linesProperty().get().size() == 1 + directories);
+        await(() -> model.linesProperty().get().size() == 1 + directories);
         StallMeter meter = StallMeter.start();
         long startedAt = System.nanoTime();
         for (int number = 0; number < directories; number += 10) {
@@ -119,7 +119,7 @@ class KeyTreeBenchmark {
                     .toList();
             robot.interact(() -> some.stream().map(TreePath::of).forEach(model::open));
         }
-        await("all directories", () -> model.linesProperty().get().size() == lines);
+        await(() -> model.linesProperty().get().size() == lines);
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls loading = meter.stop();
         print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
@@ -140,12 +140,12 @@ class KeyTreeBenchmark {
     private void measure(FxRobot robot, int count) throws Exception {
         keys.count = count;
         robot.interact(() -> model.open(TreePath.ROOT));
-        await("the root", () -> model.linesProperty().get().size() == 2);
+        await(() -> model.linesProperty().get().size() == 2);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
         long startedAt = System.nanoTime();
         robot.interact(() -> model.open(TreePath.of("/big")));
-        await("the directory", () -> model.linesProperty().get().size() == 2 + count);
+        await(() -> model.linesProperty().get().size() == 2 + count);
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls loading = meter.stop();
         print("%,d keys in one directory, read in %.1f s".formatted(count, seconds), loading);
@@ -204,7 +204,7 @@ class KeyTreeBenchmark {
         assertThat(List.of(measured)).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
     }
 
-    /** Nine in ten events update a key; the rest create or delete one. */
+    /** Sends a steady stream of watch events. Nine in ten update a key; the rest create or delete one. */
     private void storm(String directory, int count) {
         FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, model::accept);
         long startedAt = System.nanoTime();
@@ -230,7 +230,7 @@ class KeyTreeBenchmark {
         return "/d%04d".formatted(number);
     }
 
-    private static void await(String what, BooleanSupplier condition) throws Exception {
+    private static void await(BooleanSupplier condition) throws Exception {
         WaitForAsyncUtils.waitFor(120, TimeUnit.SECONDS, condition::getAsBoolean);
     }
 

@@ -179,7 +179,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void deletedDirectoryIsClosed() {
+    void deletedDirectoryIsCollapsed() {
         keys.use(ApiVersion.V2);
         keys.put("/d/a", "1");
         model.open(TreePath.ROOT);

@@ -90,7 +90,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void lateResponseDoesNotReplaceEvent() {
+    void latePreviewDoesNotReplaceNewerValueFromWatch() {
         TreePath key = TreePath.of("/0");
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();

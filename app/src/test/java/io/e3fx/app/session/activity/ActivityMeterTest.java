@@ -23,7 +23,7 @@ class ActivityMeterTest {
     private ActivityMeter meter = new ActivityMeter(Bytes.EMPTY, '/', false);
 
     @Test
-    void listsTheExactTopOfTheWindowByEachMeasure() {
+    void listsExactlyTheTopHundredKeysByEachMeasure() {
         Random random = new Random(1);
         List<Change> all = new ArrayList<>();
         for (int second = 0; second < 25; second++) {
@@ -51,7 +51,7 @@ class ActivityMeterTest {
     }
 
     @Test
-    void idleRowStaysUntilItsChartIsFlat() {
+    void idleRowStaysListedForSixtySeconds() {
         assertThat(put("/a", 2)).isEmpty();
         for (int second = 1; second <= 60; second++) {
             Row row = meter.endSecond(0).keys().getFirst();

@@ -31,7 +31,7 @@ class PastKeysTest {
     }
 
     @Test
-    void keepsNewestChangesAtLimit() throws Exception {
+    void keepsNewestDeletionsAtLimit() throws Exception {
         for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
             deleted("/d/" + i, i + 2);
         }
@@ -46,12 +46,12 @@ class PastKeysTest {
     }
 
     @Test
-    void logsUpToItsLimit() throws Exception {
+    void changeLogFailsBeyondItsLimit() throws Exception {
         deleted("/a", 2);
         deleted("/b", 3);
 
-        assertThat(found(0).log(TreePath.ROOT, 100, 2).changes()).hasSize(2);
-        assertThatThrownBy(() -> found(0).log(TreePath.ROOT, 100, 1)).isInstanceOf(TooLargeException.class);
+        assertThat(pastKeys(0).log(TreePath.ROOT, 100, 2).changes()).hasSize(2);
+        assertThatThrownBy(() -> pastKeys(0).log(TreePath.ROOT, 100, 1)).isInstanceOf(TooLargeException.class);
     }
 
     @Test
@@ -59,7 +59,7 @@ class PastKeysTest {
         IntStream.range(0, 2_500).forEach(i -> deleted("/" + i, 2));
         List<Long> counts = new ArrayList<>();
 
-        assertThat(keys(found(0).withProgress(counts::add).deleted(TreePath.ROOT, 100)))
+        assertThat(keys(pastKeys(0).withProgress(counts::add).deleted(TreePath.ROOT, 100)))
                 .hasSize(2_500);
         assertThat(counts).containsExactly(1_000L, 2_000L);
     }
@@ -67,16 +67,16 @@ class PastKeysTest {
     @Test
     void includesVersionAtStartOfHistory() throws Exception {
         history.add(Event.put(node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
-        assertThat(values(found(5).versions(TreePath.of("/k"), 100))).containsExactly("2", "1");
+        assertThat(values(pastKeys(5).versions(TreePath.of("/k"), 100))).containsExactly("2", "1");
     }
 
     @Test
     void unchangedKeyHasOneVersion() throws Exception {
         now = Optional.of(node("/k", "only", 4));
-        assertThat(values(found(5).versions(TreePath.of("/k"), 100))).containsExactly("only");
+        assertThat(values(pastKeys(5).versions(TreePath.of("/k"), 100))).containsExactly("only");
     }
 
-    private PastKeys found(long compacted) {
+    private PastKeys pastKeys(long compacted) {
         KeyHistory stubHistory = (_, _, _, sink) -> {
             history.forEach(sink);
             return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
@@ -95,7 +95,7 @@ class PastKeysTest {
     }
 
     private PastKeys.Deletions deletions(String path) throws Exception {
-        return found(0).deleted(TreePath.of(path), 100);
+        return pastKeys(0).deleted(TreePath.of(path), 100);
     }
 
     private static List<String> keys(PastKeys.Deletions result) {

@@ -16,7 +16,6 @@ public final class ObservedMembers {
 
     private ObservedMembers() {}
 
-    /** A member that is reached at the URL that it advertises. */
     public static ObservedMember of(
             String id,
             String name,
@@ -44,7 +43,7 @@ public final class ObservedMembers {
                 new MemberRoute(MemberRoute.Kind.ADVERTISED, List.of(), List.of(), MemberRoute.Report.NONE));
     }
 
-    /** A voting member whose database is unknown. */
+    /** Creates a voting member that has reported no status. */
     public static ObservedMember of(
             String id,
             String name,

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.input.Clipboard;
 
-/** A field for client URLs. It passes a pasted etcdctl command on, with the line breaks that a text field drops. */
+/** A field for client URLs. A pasted etcdctl command goes to a callback instead, with its line breaks intact. */
 public final class AddressField extends CustomTextField {
 
     private final Consumer<String> onCommand;

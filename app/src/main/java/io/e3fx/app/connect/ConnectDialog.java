@@ -121,7 +121,10 @@ public final class ConnectDialog extends RequestDialog {
         }
     }
 
-    /** Handles a command that reached the address field without the clipboard. It may contain a password. */
+    /**
+     * If the address field holds an etcdctl command, fills the form from it and returns true. A typed or dropped
+     * command must not be used as an address, because it may contain a password.
+     */
     private boolean pasteIfCommand(Connection typed) {
         boolean isCommand = EtcdctlOptions.areIn(typed.form().addresses());
         if (isCommand) {

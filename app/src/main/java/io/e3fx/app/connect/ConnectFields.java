@@ -59,7 +59,7 @@ final class ConnectFields extends VBox {
     private final Map<WriteCaution, CheckBox> cautions = new EnumMap<>(WriteCaution.class);
     private final ToggleButton more = new ToggleButton();
 
-    /** {@code onCommand} receives a pasted etcdctl command. */
+    /** Creates the fields. {@code onCommand} receives a pasted etcdctl command. */
     ConnectFields(Texts texts, Consumer<String> onCommand) {
         ui = new Controls(texts, "connect");
         address = new AddressField(onCommand);
@@ -159,14 +159,18 @@ final class ConnectFields extends VBox {
 
     private void fill(Preset preset) {
         fill(preset.options());
-        // A tunnel command may not forward that port, and another etcd could be listening there.
+        // Omit the metrics URL if there is a tunnel command: it may not forward the metrics port, and another etcd
+        // could be listening there.
         metrics.setText(command.getText().isBlank() ? Preset.METRICS_URL : "");
         if (location.getValue() == ConnectForm.Location.LOCAL) {
             location.setValue(ConnectForm.Location.SSH);
         }
     }
 
-    /** Applies the options. New endpoints reset the others, so that no credentials go to the wrong cluster. */
+    /**
+     * Fills the fields from etcdctl options. New endpoints first clear the credentials and TLS files, so that these are
+     * not sent to the wrong cluster.
+     */
     void fill(Map<Option, String> options) {
         Map<Option, TextField> inputs = Map.of(
                 Option.ENDPOINTS,

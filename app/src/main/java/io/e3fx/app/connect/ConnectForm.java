@@ -212,7 +212,9 @@ public record ConnectForm(
         }
     }
 
-    /** Gives the same result before and after a conversion to {@link Path}, also on Windows. */
+    /**
+     * Normalizes a path on the SSH host, so that a round trip through {@link Path} does not change it, even on Windows.
+     */
     private static String remotePath(String path) {
         return path.strip().replaceAll("[/\\\\]+", "/");
     }

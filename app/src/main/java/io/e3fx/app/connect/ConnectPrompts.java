@@ -25,7 +25,7 @@ public final class ConnectPrompts {
 
     private ConnectPrompts() {}
 
-    /** Passes on the connection with its password, or empty if the user cancels. */
+    /** Prompts for the password. {@code closed} receives the completed connection, or empty if the user cancels. */
     public static void askPassword(
             Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> closed) {
         ConnectForm form = connection.form();
@@ -41,7 +41,10 @@ public final class ConnectPrompts {
                         closed);
     }
 
-    /** Runs {@code allowed} once the user has agreed to all commands in the connections, or at once if there are none. */
+    /**
+     * Asks the user to approve the commands that the imported connections would run, then runs {@code allowed}. Does
+     * not ask if there are no commands.
+     */
     public static void confirmImport(Window owner, List<Connection> imported, Texts texts, Runnable allowed) {
         List<String> commands = new ArrayList<>();
         for (Connection connection : imported) {
@@ -65,7 +68,7 @@ public final class ConnectPrompts {
         form.explicit().cautious().confirm(allowed);
     }
 
-    /** Shows each prompt above the window, or above its open dialog. */
+    /** Returns a handler that shows each SSH prompt above the window, or above the window's open dialog. */
     public static SshPrompt.Handler sshHandler(Supplier<Window> window, FxMailbox mailbox, Texts texts) {
         return prompt -> {
             BlockingQueue<Optional<String>> replies = new ArrayBlockingQueue<>(1);

@@ -152,7 +152,7 @@ public final class ConnectViewModel implements AutoCloseable {
         checked = outcome.access()
                 .map(access -> outcome.result().api().map(access::with).orElse(access));
         if (outcome.result().step(CheckStep.SSH).orElse(null) instanceof CheckResult.Step.Passed) {
-            // Keep the SSH tunnel open, so that the user can correct a field and check again without another login.
+            // Keep the tunnel open, so that the user can correct a field and check again without another login.
             checked.ifPresent(access -> tunnel = access.hold());
         }
         result.set(outcome.result());

@@ -45,8 +45,9 @@ public final class ConnectionsJson {
             "metrics");
 
     /**
-     * Precedes the addresses of a connection with a tunnel command or remote TLS files. Earlier releases ignore those
-     * fields and would connect to whatever listens on the local port; this makes them reject the address instead.
+     * The prefix of the stored addresses of a connection with a tunnel command or remote TLS files. Earlier releases
+     * ignore those fields and would connect to whatever listens on the local port; the prefix makes them reject the
+     * address instead.
      */
     private static final String GUARD = "needs-tunnel://";
 
@@ -122,7 +123,7 @@ public final class ConnectionsJson {
         if (!ssh.isEmpty() && !SshHost.isValid(ssh)) {
             expected.add("ssh: \"[user@]host[:port]\"");
         }
-        // The user must be able to read the command before allowing it.
+        // Reject invisible characters and overlong commands, because the user must be able to review the command.
         if (!json.text("command").matches("[^\\p{C}\\p{Zl}\\p{Zp}]{0,1000}")) {
             expected.add("command: \"program argument\u2026\"");
         }
@@ -185,7 +186,8 @@ public final class ConnectionsJson {
         }
         ConnectForm.Location location =
                 value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
-        // If an earlier release has saved the connection without its tunnel, the address must stay invalid.
+        // Remove GUARD only if the tunnel is still configured: an earlier release may have saved the connection without
+        // it.
         boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
         return new Connection(
                 json.text("name"),

@@ -40,7 +40,8 @@ public final class EtcdctlOptions {
         }
     }
 
-    private static final Pattern SIGN = Pattern.compile("etcdctl(\\.exe)?\\s+[^\\s,]|ETCDCTL_\\w+=|^\\s*--\\w");
+    private static final Pattern COMMAND_MARKER =
+            Pattern.compile("etcdctl(\\.exe)?\\s+[^\\s,]|ETCDCTL_\\w+=|^\\s*--\\w");
     private static final Pattern PROMPT = Pattern.compile(
             "(?m)^ *(?:\\$|(?:\\[[^]\\n]*]|[\\w.-]+@\\S+)[$#]) |\\A# (?=(?:sudo )?(?:etcdctl -|ETCDCTL_))");
 
@@ -51,10 +52,13 @@ public final class EtcdctlOptions {
 
     /** Whether the text is meant for a shell, rather than being a list of addresses. */
     public static boolean areIn(String text) {
-        return SIGN.matcher(text).find();
+        return COMMAND_MARKER.matcher(text).find();
     }
 
-    /** Returns the variables, overridden by the flags of the first command that has any. */
+    /**
+     * Returns the options set by {@code ETCDCTL_} variables, overridden by the flags of the first command that has
+     * connection flags.
+     */
     static Map<Option, String> parse(String text) throws InvalidFieldException {
         EtcdctlOptions parser = new EtcdctlOptions();
         parser.readScript(PROMPT.matcher(text.replace('\u00a0', ' ')).replaceAll(""));
@@ -68,7 +72,7 @@ public final class EtcdctlOptions {
             options.put(Option.USER, login[0]);
             options.put(Option.PASSWORD, login[1]);
         }
-        // Go accepts an IPv4 address in brackets, and many Kubernetes guides write one.
+        // Remove brackets around an IPv4 address. etcdctl accepts them, and many Kubernetes guides use them.
         options.computeIfPresent(Option.ENDPOINTS, (_, urls) -> urls.replaceAll("\\[([0-9.]+)]", "$1"));
         return options;
     }
@@ -85,7 +89,7 @@ public final class EtcdctlOptions {
         }
     }
 
-    /** Skips what precedes etcdctl, such as {@code sudo -u etcd} or {@code kubectl exec}. */
+    /** Reads the options of one command, skipping wrappers such as {@code sudo -u etcd} or {@code kubectl exec}. */
     private void readCommand(List<String> words) throws InvalidFieldException {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** Parses a tunnel command. No shell runs it, but leading assignments and {@code ~/} work as in one. */
+/** Parses a tunnel command. It runs without a shell, but leading variable assignments and {@code ~/} are supported. */
 final class TunnelCommand {
 
     private TunnelCommand() {}
 
-    /** Resolves the endpoints' host names, so it blocks. */
+    /** Parses the command and checks that the endpoints are loopback addresses. Blocks to resolve their host names. */
     static Route.Command parse(String line, List<Endpoint> endpoints) throws InvalidFieldException {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (Endpoint endpoint : endpoints) {

@@ -60,7 +60,7 @@ public interface ClusterControl {
      *
      * @param spec used if the cluster does not exist yet
      * @param prepared receives the members once their folders and ports are assigned
-     * @param spawned receives the client endpoints once the processes exist, before they serve
+     * @param spawned receives the client endpoints once the processes exist, before they are ready
      * @param events receives each step
      */
     Outcome start(
@@ -77,7 +77,10 @@ public interface ClusterControl {
      */
     Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events);
 
-    /** Reads the certificates and the password, as starting and adopting do. Returns the error message, if any. */
+    /**
+     * Reads the cluster's certificates and root password, which {@link #start} and {@link #adopt} also do. Returns the
+     * error message, if any.
+     */
     default Optional<String> readLogin() {
         return Optional.empty();
     }
@@ -93,7 +96,7 @@ public interface ClusterControl {
     /** The log of a member, running or not; absent when there is no such member. */
     Optional<LogTail> log(String member);
 
-    /** Executes commands on members; absent unless the app owns the cluster. */
+    /** Returns the receiver that executes member commands; empty unless the app owns the cluster. */
     Optional<ClusterCommand.Receiver> commandReceiver();
 
     /** Stops all members, even if they are set to keep running, and releases the cluster. */

@@ -73,7 +73,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             prepared.accept(opened.layout().members());
             return startAndAwaitReady(opened, spawned);
         } catch (ClusterInUseException inUse) {
-            var _ = readLogin(); // Its owner may still be creating the files.
+            var _ = readLogin(); // Ignore errors: the owner may still be creating the credentials.
             return new Outcome.Failed(texts.message(inUse), inUse.endpoints());
         } catch (ClusterException failure) {
             return new Outcome.Failed(texts.message(failure), List.of());
@@ -212,7 +212,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<ProcessState> status(String member) {
-        return having(member).map(running -> running.status(member));
+        return clusterWith(member).map(running -> running.status(member));
     }
 
     @Override
@@ -259,7 +259,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<IssuedCommand> lastFault(String member) {
-        return having(member).flatMap(running -> running.lastFault(member));
+        return clusterWith(member).flatMap(running -> running.lastFault(member));
     }
 
     @Override
@@ -283,7 +283,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         return faults;
     }
 
-    private Optional<LocalCluster> having(String member) {
+    private Optional<LocalCluster> clusterWith(String member) {
         return current()
                 .filter(running -> running.layout().members().stream()
                         .anyMatch(layout -> layout.name().equals(member)));
@@ -310,7 +310,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         if (cluster == null) {
             ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
-            var _ = readLogin(); // Opening has just read the same files.
+            var _ = readLogin(); // Ignore errors: open() has just read the same files.
         }
         return cluster;
     }

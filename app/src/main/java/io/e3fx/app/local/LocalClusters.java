@@ -162,7 +162,7 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Saves the members' memory and flags of a stopped cluster.
+     * Saves the memory limit and flags for the members of a stopped cluster.
      *
      * @param done receives the error, if there is one
      */

@@ -52,7 +52,9 @@ public final class LocalClustersView extends VBox {
         show(List.of());
     }
 
-    /** Reuses the rows that look the same, so that a refresh loses neither the focus nor a click in progress. */
+    /**
+     * Shows the clusters. Unchanged rows are reused, so that a refresh loses neither the focus nor a click in progress.
+     */
     public void show(List<LocalClusters.Known> clusters) {
         List<Node> children = new ArrayList<>(List.of(Nodes.label(texts.get("localClusters.title"), "section-title")));
         for (LocalClusters.Known cluster : clusters) {

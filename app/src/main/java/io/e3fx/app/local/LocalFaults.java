@@ -53,7 +53,9 @@ final class LocalFaults {
                 now.plus(fault.remaining()));
     }
 
-    /** Returns the cached faults that have not expired or happened recently, and starts a refresh if the cache is stale. */
+    /**
+     * Returns the active faults and the recent one-time faults from the cache. Starts a refresh if the cache is stale.
+     */
     List<InjectedFault> current() {
         Instant now = clock.instant();
         if (!isReading && now.isAfter(nextRead)) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/** The input for the memory of a cluster's members, with its explanation. Empty means the default. */
+/** The input for the memory limit of each member, with a hint below it. An empty field means the default. */
 public final class MemoryField extends VBox {
 
     private final TextField input = new TextField();

@@ -15,7 +15,10 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** The file whose keys fill a new cluster. It is read before the dialog closes, so that errors can be corrected. */
+/**
+ * The input for the file of keys that seeds a new cluster. The file is read before the dialog closes, so that the user
+ * can correct errors.
+ */
 final class SeedField extends VBox {
 
     private final PathField file;
@@ -72,7 +75,7 @@ final class SeedField extends VBox {
         }
     }
 
-    /** Hands the keys to the caller, who closes them. */
+    /** Removes and returns the file that was read. The caller must close it. */
     Optional<SpooledFile> take() {
         Optional<SpooledFile> taken = keys;
         keys = Optional.empty();

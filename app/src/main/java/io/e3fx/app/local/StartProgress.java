@@ -68,29 +68,29 @@ public record StartProgress(List<Step> steps) {
                     ClusterEvent.Wiped _,
                     ClusterEvent.ChangeUnfinished _,
                     ClusterEvent.WaitingForSpace _ -> this;
-            case ClusterEvent.ProcessStarted started -> alreadyStarted(started.member());
-            case ClusterEvent.ProcessFound found -> alreadyStarted(found.member());
+            case ClusterEvent.ProcessStarted started -> processStarted(started.member());
+            case ClusterEvent.ProcessFound found -> processStarted(found.member());
             case ClusterEvent.Listening(var member, var endpoint) ->
-                become(new Subject.Member(member), State.IN_PROGRESS, endpoint.toString())
+                withState(new Subject.Member(member), State.IN_PROGRESS, endpoint.toString())
                         .change(
                                 new Subject.Leader(),
                                 step -> step.state() == State.WAITING
                                         ? new Step(step.subject(), State.IN_PROGRESS, "")
                                         : step);
             case ClusterEvent.Ready(var member, var endpoint) ->
-                become(new Subject.Member(member), State.DONE, endpoint.toString());
-            case ClusterEvent.LeaderKnown(var member) -> become(new Subject.Leader(), State.DONE, member);
-            case ClusterEvent.Stopped(var member) -> become(new Subject.Member(member), State.WAITING, "");
+                withState(new Subject.Member(member), State.DONE, endpoint.toString());
+            case ClusterEvent.LeaderKnown(var member) -> withState(new Subject.Leader(), State.DONE, member);
+            case ClusterEvent.Stopped(var member) -> withState(new Subject.Member(member), State.WAITING, "");
             case ClusterEvent.Died(var member, var _, var lastLogLines) ->
-                become(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
+                withState(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
         };
     }
 
-    private StartProgress alreadyStarted(String member) {
-        return become(new Subject.Member(member), State.IN_PROGRESS, "");
+    private StartProgress processStarted(String member) {
+        return withState(new Subject.Member(member), State.IN_PROGRESS, "");
     }
 
-    private StartProgress become(Subject subject, State state, String details) {
+    private StartProgress withState(Subject subject, State state, String details) {
         return change(subject, step -> new Step(step.subject(), state, details));
     }
 

@@ -1,4 +1,4 @@
-/** Starting and stopping the local cluster, step by step. */
+/** Creating, starting and stopping local clusters. */
 @NullMarked
 package io.e3fx.app.local;
 

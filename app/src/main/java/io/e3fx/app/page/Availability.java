@@ -21,14 +21,14 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Decides which operations the state of a cluster and its tab allows. Commands, buttons, dialogs and the {@link
- * Safeguard} all follow it. Confined to the FX thread.
+ * Decides which operations are allowed in the current state of a cluster and its tab. Commands, buttons, dialogs and
+ * the {@link Safeguard} all consult this class. Confined to the FX thread.
  */
 public final class Availability {
-    /** A shorter outage, such as an election or a reconnect, disables nothing. */
+    /** How long an outage must last before it disables operations, so that an election or a reconnect does not. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** The first one that applies is reported. */
+    /** A condition that blocks some operations. If several apply, the first in this order is reported. */
     private enum Obstacle {
         PAST("travel.readOnly"),
         MEMBER_DATA("stale.memberData.readOnly"),
@@ -47,7 +47,7 @@ public final class Availability {
         }
     }
 
-    /** What an operation does. */
+    /** The kind of an operation, which determines the obstacles that block it. */
     public enum Need {
         SIGN_IN,
         READ,
@@ -86,7 +86,7 @@ public final class Availability {
     private final BooleanProperty isGraceOver = new SimpleBooleanProperty();
     private boolean areAlarmsStale;
 
-    /** Follows the cluster until the scope is closed. */
+    /** Tracks the cluster's state until the scope is closed. */
     public Availability(
             ShownCluster cluster,
             ObservableValue<ObservedCluster> members,
@@ -115,13 +115,13 @@ public final class Availability {
         }));
     }
 
-    /** Why such an operation cannot run; empty while it can. */
+    /** Why an operation of this kind cannot run; empty while it can. */
     public ObservableValue<Optional<String>> denial(Need need) {
         return obstacles.map(
                 now -> now.stream().filter(need::isBlockedBy).findFirst().map(first -> texts.get(first.text)));
     }
 
-    /** Like {@link #denial(Need)}, but also denies a write if the user may write none of its keys. */
+    /** Like {@link #denial(Need)}, but also denies the operation if the user may not write any of the given keys. */
     public ObservableValue<Optional<String>> denial(Need need, List<TreePath> keys) {
         Optional<String> forbidden = keys.isEmpty() || keys.stream().anyMatch(permissions::permits)
                 ? Optional.empty()
@@ -161,7 +161,7 @@ public final class Availability {
             case MEMBER_DATA -> cluster.source() instanceof KeySource.Member;
             case READ_ONLY -> !cluster.session().writeRule().allowsWrites();
             case GUARD -> cluster.guardStateProperty().get() == KubernetesGuard.State.GUARDING;
-            // A lost watch is not enough: a proxy may break streams and still forward requests.
+            // A lost watch alone is not an outage: a proxy may break streams and still forward requests.
             case OUTAGE ->
                 status.isDifferentCluster() || (isGraceOver.get() && (status.lacksQuorum() || membersLackQuorum()));
             case TOTAL_OUTAGE -> applies(Obstacle.OUTAGE) && members.getValue().upCount() == 0;
@@ -171,7 +171,10 @@ public final class Availability {
         };
     }
 
-    /** A proxy may not forward the member list either, so an unknown list alone is no outage. */
+    /**
+     * Whether the last poll found no quorum. An unknown member list counts only after a transient failure, because a
+     * proxy may not forward that request at all.
+     */
     private boolean membersLackQuorum() {
         ObservedCluster seen = members.getValue();
         return seen.members().isEmpty()
@@ -179,7 +182,10 @@ public final class Availability {
                 : !seen.hasQuorum();
     }
 
-    /** Alarms do not affect v2 keys, and an isolated member may report one that has been disarmed. */
+    /**
+     * Whether a connected member reports the alarm; an isolated member may still report a disarmed alarm. Always false
+     * for v2, whose keys are not affected by alarms.
+     */
     private boolean hasAlarm(Alarm.Kind kind) {
         return !areAlarmsStale
                 && cluster.session().maintenance().isPresent()

@@ -51,7 +51,7 @@ public record ConnectionStatus(
         return state == State.STALE && !needsLogin();
     }
 
-    /** The colour of a page that is not up to date, wherever that is shown. */
+    /** The colour of the banner and the tab badge while the page is out of date. */
     public Banner.Tone tone() {
         return state == State.STALE ? Banner.Tone.DANGER : Banner.Tone.WARNING;
     }

@@ -25,12 +25,12 @@ import javafx.scene.layout.StackPane;
  */
 public final class Drawer extends BorderPane {
 
-    /** Enough to see the tree's filter and some lines above an open pane. */
+    /** The main area's minimum height: enough for the tree's filter and a few rows above an open pane. */
     private static final double MIN_HEIGHT_ABOVE = 260;
 
     private static final double MIN_HEIGHT = 120;
 
-    /** The main area's largest share of the height when both minimum heights do not fit. */
+    /** The main area's minimum height is capped at this share of the total height, so that an open pane still fits. */
     private static final double MAX_SHARE_ABOVE = 0.6;
 
     private static final double MAX_SHARE = 0.3;

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
  * Declares a feature to the shell. The commands are listed here because menus are built before any page exists.
  *
  * @param <M> the owner of the models that several features share
- * @param tool creates the feature's part of a page, if it has one there
+ * @param tool creates the feature's tool for a page; returns empty if the page does not support the feature
  */
 public record Feature<M>(List<AppCommand> commands, BiFunction<Page, M, Optional<Tool>> tool) {
 

@@ -3,7 +3,7 @@ package io.e3fx.app.page;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
 
-/** A way into a feature for code that does not know the feature. {@link ToolPanes#follow} opens it. */
+/** A navigation target in another feature, usable without depending on it. {@link ToolPanes#follow} opens a link. */
 public sealed interface Link {
 
     record SignIn() implements Link {}
@@ -12,6 +12,6 @@ public sealed interface Link {
 
     record MemberLog(String member) implements Link {}
 
-    /** The preview of a restore from a snapshot; of all its keys if {@code paths} is empty. */
+    /** The preview of restoring keys from a snapshot. Empty {@code paths} means all keys. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
 }

@@ -3,7 +3,6 @@ package io.e3fx.app.page;
 /**
  * A notification about a cluster.
  *
- * @param message the message
  * @param open shows the details, after the cluster's page has been brought to the front
  * @param seen runs when the user has opened or closed the notice
  */

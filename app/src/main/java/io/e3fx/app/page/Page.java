@@ -39,7 +39,10 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
         return new Form(host.window(), icon, context.texts(), name, facts);
     }
 
-    /** The placeholder of a v3 feature in the v2 keyspace, from its texts {@code title}, {@code v2} and {@code showV3}. */
+    /**
+     * Creates the placeholder that a v3-only feature shows in the v2 keyspace. Uses the feature's bundle texts
+     * {@code title}, {@code v2} and {@code showV3}.
+     */
     public EmptyState v3Only(String feature, Icon icon, CommandTable commands) {
         Controls ui = controls(feature);
         var other = Nodes.button(Icon.KEY, ui.text("showV3"), () -> commands.run(AppCommand.OTHER_API));

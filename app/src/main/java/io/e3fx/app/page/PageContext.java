@@ -14,7 +14,7 @@ import io.e3fx.client.transport.Scheduler;
  *
  * @param background runs blocking work
  * @param failureMessages describes problems
- * @param environment the time, threads and network
+ * @param environment provides the clock, threads and network
  * @param drafts the unsaved edits
  * @param choices the display options for values
  */
@@ -36,7 +36,7 @@ public record PageContext(
         return environment.scheduler();
     }
 
-    /** The subset that value views need. */
+    /** Returns the subset of these services that value views need. */
     public ValueContext values() {
         return new ValueContext(texts, background, choices);
     }

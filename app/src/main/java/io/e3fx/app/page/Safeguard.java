@@ -59,8 +59,8 @@ public final class Safeguard {
     public void register(CommandTable commands) {
         commands.on(AppCommand.ALLOW_CHANGES, this::allow)
                 .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
-        commands.offerWhen(AppCommand.ALLOW_CHANGES, isReadOnly.or(isGuard(KubernetesGuard.State.GUARDING)));
-        commands.offerWhen(AppCommand.PROTECT_KEYS, isGuard(KubernetesGuard.State.LIFTED));
+        commands.offerWhen(AppCommand.ALLOW_CHANGES, isReadOnly.or(isGuardIn(KubernetesGuard.State.GUARDING)));
+        commands.offerWhen(AppCommand.PROTECT_KEYS, isGuardIn(KubernetesGuard.State.LIFTED));
     }
 
     /** The chips for the member strip. Each opens a popover that explains it. */
@@ -85,7 +85,7 @@ public final class Safeguard {
         return allows(Need.DELETE);
     }
 
-    /** Whether such an operation can run; if not, the user sees why. */
+    /** Whether an operation of this kind can run; if not, shows the reason to the user. */
     public boolean allows(Need need) {
         availability.denial(need).getValue().ifPresent(this::explain);
         return !availability.isDenied(need);
@@ -171,8 +171,8 @@ public final class Safeguard {
         }
     }
 
-    /** Creates the chips. The Kubernetes chip is hidden while the read-only chip is shown. */
-    private BooleanBinding isGuard(KubernetesGuard.State state) {
+    /** Whether the Kubernetes guard is in the given state. False on a read-only connection, which has its own chip. */
+    private BooleanBinding isGuardIn(KubernetesGuard.State state) {
         return isReadOnly.not().and(cluster.guardStateProperty().isEqualTo(state));
     }
 
@@ -187,7 +187,7 @@ public final class Safeguard {
                 "safeguards",
                 Nodes.shownWhen(
                         chip("kubernetes-guard", Icon.BOOK, "readOnly.guarded.title", "readOnly.KUBERNETES", lift),
-                        isGuard(KubernetesGuard.State.GUARDING)),
+                        isGuardIn(KubernetesGuard.State.GUARDING)),
                 Nodes.shownWhen(
                         chip(
                                 "guard-lifted",
@@ -195,7 +195,7 @@ public final class Safeguard {
                                 "readOnly.lifted.title",
                                 "readOnly.lifted.sentence",
                                 protect),
-                        isGuard(KubernetesGuard.State.LIFTED)),
+                        isGuardIn(KubernetesGuard.State.LIFTED)),
                 Nodes.shownWhen(
                         chip("read-only", Icon.BOOK, "readOnly.title", "readOnly.READ_ONLY", allow), isReadOnly),
                 unverified,

@@ -23,8 +23,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The places of a cluster's tab where a {@link Tool} can put its views: full pages behind the navigation rail, sections of the
- * Cluster page, panes in the drawer of the Keys page, and the banner slot. IDs are unique across all of them.
+ * The places of a cluster's tab where a {@link Tool} can put its views: full pages in the navigation rail, sections of
+ * the Cluster page, panes in the drawer of the Keys page, and the banner slot. IDs are unique across all of them.
  * Content that is not shown is not in the scene graph, so {@code getScene() == null} means hidden.
  */
 public final class ToolPanes extends BorderPane {
@@ -162,7 +162,6 @@ public final class ToolPanes extends BorderPane {
         pages.focus();
     }
 
-    /** The drawer of the Keys page. */
     public Drawer drawer() {
         return drawer;
     }
@@ -185,7 +184,7 @@ public final class ToolPanes extends BorderPane {
         places.add(new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
-    /** Adds the top node first, because the order of the children is the Tab order. */
+    /** Stacks two nodes. The top node is added first, because the order of the children is the Tab order. */
     private static BorderPane stack(Node top, Node below) {
         BorderPane pane = new BorderPane();
         pane.setTop(top);

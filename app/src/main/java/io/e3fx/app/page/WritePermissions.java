@@ -31,7 +31,7 @@ public final class WritePermissions {
     private static final List<AppCommand> CREATING =
             List.of(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER);
 
-    /** Their destination does not depend on the selection. */
+    /** The commands whose destination does not depend on the selection. */
     private static final List<AppCommand> ANYWHERE = List.of(
             AppCommand.FILES,
             AppCommand.IMPORT,

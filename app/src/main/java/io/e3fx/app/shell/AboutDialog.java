@@ -19,7 +19,7 @@ import javafx.stage.Window;
 /** Describes the app and lists its bundled libraries. */
 final class AboutDialog {
 
-    /** Packaged builds have this file next to the member jars; source builds do not. */
+    /** The list of licences. Packaged builds have it next to the member jars; source builds do not have it. */
     private static final String LICENCES = "licences.txt";
 
     private AboutDialog() {}

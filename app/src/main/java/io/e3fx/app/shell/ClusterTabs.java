@@ -93,7 +93,7 @@ final class ClusterTabs implements AutoCloseable {
         return "";
     }
 
-    /** Shows the tab and the keyspace of this page. */
+    /** Selects the tab and the keyspace that show this cluster. */
     void show(ShownCluster cluster) {
         for (Tab tab : pane.getTabs()) {
             page(tab, cluster).ifPresent(page -> {
@@ -199,8 +199,8 @@ final class ClusterTabs implements AutoCloseable {
         open.ifPresent(tab -> {
             ClusterPages old = pages(tab).orElseThrow();
             ConnectionStatus now = old.shown().cluster().statusProperty().get();
-            boolean isInThisKeyspace = isFor(tab, access) && !now.isDifferentCluster();
-            if (!isInThisKeyspace && !now.isConnected()) {
+            boolean isSameCluster = isFor(tab, access) && !now.isDifferentCluster();
+            if (!isSameCluster && !now.isConnected()) {
                 old.close();
                 tab.setUserData(new Place(access.identity(), Optional.empty()));
                 tab.setContent(pages.apply(access.with(old.access().api())));

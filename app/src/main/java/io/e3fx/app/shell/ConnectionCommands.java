@@ -243,7 +243,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         return connection.api().map(access::with).orElse(access);
     }
 
-    /** Does not run the connection check, which would repeat the SSH login and its prompts. */
+    /**
+     * Reports a tunnel failure without running the connection check, which would repeat the SSH login and its prompts.
+     */
     private void warnOfTunnel(Connection connection, TunnelException e) {
         host.warn(
                 e.failure().describe(this::text),

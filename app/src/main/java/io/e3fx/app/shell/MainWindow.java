@@ -159,7 +159,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void openRemote(ConnectionSettings found, Connection from) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
-        // Do not add SSH connections to the recent addresses, because those are reopened without a tunnel.
+        // Do not add a tunnelled connection to the recent addresses, which are reopened without a tunnel.
         if (from.name().isEmpty() && access.via().isEmpty()) {
             settingsStore.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(settingsStore.settings().clusters().recent());
@@ -419,7 +419,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 focusPage();
             } else if (actions.isStarting()) {
                 open.accept(ApiVersion.V3);
-                // The page is disabled, so the focus could otherwise move to Cancel.
+                // Focus the tab bar. The page is disabled, so the focus could otherwise move to Cancel.
                 tabs.pane().requestFocus();
             } else {
                 searchApi(access, open);

@@ -29,7 +29,7 @@ import javafx.scene.input.KeyEvent;
  */
 final class MenuModel {
 
-    private static final List<AppCommand> FIRST = List.of(
+    private static final List<AppCommand> INTERCEPTED = List.of(
             AppCommand.EDIT,
             AppCommand.NEXT_TAB,
             AppCommand.PREVIOUS_TAB,
@@ -78,7 +78,7 @@ final class MenuModel {
             press.consume();
             window.run(command);
         });
-        for (AppCommand command : FIRST) {
+        for (AppCommand command : INTERCEPTED) {
             if (matches(command, press) && page.run(command)) {
                 press.consume();
             }

@@ -136,7 +136,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Moves the known clusters, if any, to the top. Does nothing during a start, so that Cancel does not move. */
     private void arrange() {
-        // The first steps have no certificates or password.
+        // Hide the example commands if the default cluster needs TLS or a password, which they do not pass.
         Nodes.show(
                 firstSteps,
                 clusters.knownProperty().get().stream()

@@ -6,6 +6,6 @@ interface Attempt {
     /** Blocks for as long as the tunnel is up.  */
     TunnelFailure run() throws InterruptedException;
 
-    /** Whether a login has failed. Repeating it could lock the account. */
+    /** Whether a login has failed. If so, the attempt is not retried automatically, which could lock the account. */
     boolean hasFailedLogin();
 }

@@ -19,7 +19,10 @@ final class ChildProcess implements AutoCloseable {
 
     private static final int MAX_LINES = 20;
 
-    /** Stops the process tree when the app's end of the pipe closes, even if the app was killed with SIGKILL. */
+    /**
+     * A shell script that stops the process tree when its standard input closes, which happens even if the app is
+     * killed with SIGKILL.
+     */
     private static final String WATCHDOG = """
     stop() { set -- "$1" $(pgrep -P "$1"); kill "$1"; shift; for child; do stop "$child"; done; }
     exec 2>/dev/null; trap '' INT HUP; read -r line; stop "$1"; [ -z "$2" ] || rm -r "$2"

@@ -27,7 +27,11 @@ final class CommandAttempt implements Attempt {
     private final Runnable onReady;
     private boolean isDenied;
 
-    /** {@code claimedPorts} is shared by all commands, because one that is still starting does not listen yet. */
+    /**
+     * Creates the attempt.
+     *
+     * @param claimedPorts the ports of all running tunnel commands, including those that are not listening yet
+     */
     CommandAttempt(Route.Command route, Set<Integer> claimedPorts, Runnable onReady) {
         this.route = route;
         this.claimedPorts = claimedPorts;
@@ -42,7 +46,7 @@ final class CommandAttempt implements Attempt {
 
     @Override
     public TunnelFailure run() throws InterruptedException {
-        // After the user has edited the command, its previous version may still linger.
+        // Wait for the ports: after the user has edited the command, the old process may hold them for LINGER.
         long deadlineNanos =
                 System.nanoTime() + ProcessTunnel.LINGER.plusSeconds(1).toNanos();
         while (!claim()) {

@@ -132,7 +132,7 @@ public final class ProcessTunnel implements Tunnel {
             return socket;
         } catch (IOException e) {
             socket.close();
-            // ssh closes the connection instead of sending a SOCKS error.
+            // If the target is unreachable, ssh closes the connection instead of sending a SOCKS error.
             throw isSsh && e instanceof SocketException
                     ? new ConnectException("not reachable from the SSH host " + route.name())
                     : e;

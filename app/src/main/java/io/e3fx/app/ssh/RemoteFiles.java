@@ -22,7 +22,10 @@ public record RemoteFiles(List<String> paths, boolean usesSudo) {
 
     private static final int MAX_BYTES = 1024 * 1024;
 
-    /** One transfer. Its lines are marked, because login scripts and sudo write to the same stream. */
+    /**
+     * One transfer of the files. Each data line has a random prefix, because login scripts and sudo write to the same
+     * stream.
+     */
     final class Transfer {
         private final String mark = "file-" + UUID.randomUUID() + ":";
         private final Pattern data = Pattern.compile(mark + "(\\d):([ 0-9a-f]*)$");
@@ -43,7 +46,7 @@ public record RemoteFiles(List<String> paths, boolean usesSudo) {
             return "sh -c " + Quoting.sh(script + "echo; echo " + lastLine + "; read line");
         }
 
-        /** Returns false if the line is not part of a file. */
+        /** Consumes a line of file data. Returns false for any other line. */
         boolean accept(String line) {
             Matcher parts = data.matcher(line);
             if (!parts.find()) {
@@ -58,7 +61,7 @@ public record RemoteFiles(List<String> paths, boolean usesSudo) {
             return true;
         }
 
-        /** The files that are neither unreadable, empty nor too large. */
+        /** Returns the received files by path, omitting those that were unreadable, empty or too large. */
         Map<String, byte[]> contents() {
             return received.entrySet().stream()
                     .filter(file -> file.getValue().size() <= MAX_BYTES)

@@ -9,10 +9,10 @@ public sealed interface Route {
     /** A short name for messages. */
     String name();
 
-    /** Distinguishes clusters with equal IDs in stored data. */
+    /** A hash of the route, which distinguishes clusters with the same ID in stored data. */
     String digest();
 
-    /** Follows an address in titles and storage keys. */
+    /** The text that is appended to an address in titles and storage keys. */
     String suffix();
 
     record Ssh(SshHost host, RemoteFiles files) implements Route {
@@ -40,7 +40,9 @@ public sealed interface Route {
      * @param addresses where it will listen
      */
     record Command(String line, List<String> words, List<InetSocketAddress> addresses) implements Route {
-        /** A connection to any other machine would bypass the command, and might reach another cluster. */
+        /**
+         * Whether the address is a loopback address. Any other would bypass the tunnel and might reach another cluster.
+         */
         public static boolean canForward(InetSocketAddress address) {
             return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
         }

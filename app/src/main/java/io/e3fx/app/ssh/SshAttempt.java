@@ -19,7 +19,10 @@ import java.util.function.BiConsumer;
 /** Runs {@code ssh -D}. */
 final class SshAttempt implements Attempt {
 
-    /** Used instead of ssh's ConnectTimeout, which keeps running while the user answers a jump host's prompt. */
+    /**
+     * How long ssh may stay silent during the login. ssh's own ConnectTimeout is unsuitable, because it keeps running
+     * while the user answers a jump host's prompt.
+     */
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(60);
 
     /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
@@ -65,7 +68,7 @@ final class SshAttempt implements Attempt {
      */
     private boolean needsIpv4;
 
-    /** {@code onReady} receives the SOCKS proxy and the remote files after the login. */
+    /** Creates the attempt. {@code onReady} receives the SOCKS proxy and the remote files after the login. */
     SshAttempt(
             List<String> program,
             Route.Ssh route,

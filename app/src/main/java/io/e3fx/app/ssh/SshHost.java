@@ -26,7 +26,6 @@ public record SshHost(String text) {
         }
     }
 
-    /** Whether the constructor accepts the text. */
     public static boolean isValid(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() && (parts.group("port") == null || Integer.parseInt(parts.group("port")) <= MAX_PORT);

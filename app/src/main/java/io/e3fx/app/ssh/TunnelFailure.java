@@ -18,7 +18,7 @@ public record TunnelFailure(Route route, Kind kind, String details) {
         NO_PROGRAM,
         /** The key of the host, or of a jump host, differs from the known one or is revoked. */
         CHANGED_KEY,
-        /** The key is unknown, and the configuration does not allow a prompt. */
+        /** The host key is unknown, and the ssh configuration does not allow a prompt. */
         UNKNOWN_KEY,
         /** The user has cancelled a prompt. */
         CANCELLED,

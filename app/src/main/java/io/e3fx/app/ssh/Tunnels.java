@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One tunnel for each route, so that its tabs share one login. Thread-safe. */
+/** Holds one tunnel per route, so that tabs with the same route share one login. Thread-safe. */
 public final class Tunnels implements AutoCloseable {
 
     private final List<String> program;

@@ -1,4 +1,4 @@
-/** Tunnels through the system's {@code ssh} or a command of the user. No JavaFX. */
+/** Tunnels through the system's {@code ssh} or a user-defined command. This package does not use JavaFX. */
 @NullMarked
 package io.e3fx.app.ssh;
 

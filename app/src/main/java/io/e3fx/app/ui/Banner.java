@@ -55,7 +55,7 @@ public final class Banner extends HBox {
         hide();
     }
 
-    /** A compact banner truncates its title and message to one line each. */
+    /** Sets whether the title and the message are truncated to one line each. */
     public void setCompact(boolean isCompactNow) {
         isCompact = isCompactNow;
         for (Label label : List.of(title, message)) {

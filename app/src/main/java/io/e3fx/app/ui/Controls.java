@@ -163,7 +163,7 @@ public record Controls(Texts texts, String feature) {
         return list;
     }
 
-    /** Creates a table whose accessible name is this feature's bundle text {@code title}. */
+    /** Creates a table. {@code title} names the bundle text that becomes its accessible name. */
     public <T> Table<T> table(String name, String title) {
         return id(name, named(title, new Table<>(this)));
     }

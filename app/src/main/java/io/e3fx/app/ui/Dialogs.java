@@ -42,7 +42,7 @@ public final class Dialogs {
             } else if (press.getCode() == KeyCode.ENTER
                     && !press.isShortcutDown()
                     && (press.getTarget() instanceof CheckBox || press.getTarget() instanceof RadioButton)) {
-                // These controls treat Enter as a click. Bypass them, so that it reaches the default button.
+                // These controls treat Enter as a click. Bypass them, so that Enter reaches the default button.
                 dialog.getDialogPane().fireEvent(press.copyFor(null, dialog.getDialogPane()));
                 press.consume();
             }

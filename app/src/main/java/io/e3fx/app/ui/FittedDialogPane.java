@@ -6,14 +6,15 @@ import javafx.scene.control.DialogPane;
 import javafx.stage.Stage;
 
 /**
- * Keeps its window as tall as its content, up to the height of the screen. Every layout checks this, because a window
- * manager can report the frame, or apply an earlier size, at any time after the dialog is shown.
+ * A dialog pane that keeps its window as tall as its content, up to the height of the screen. The size is checked in
+ * every layout pass, because a window manager can report the frame, or apply an earlier size, at any time after the
+ * dialog is shown.
  */
 final class FittedDialogPane extends DialogPane {
 
     private static final double MAX_BORDER_PIXELS = 8;
 
-    /** About a title bar's height. A window that exceeds its minimum height by more was enlarged by the user. */
+    /** A window that exceeds its minimum height by more than this (about a title bar) was enlarged by the user. */
     private static final double MAX_SLACK_PIXELS = 60;
 
     private double openingWidth;

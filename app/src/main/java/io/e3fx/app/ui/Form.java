@@ -73,7 +73,7 @@ public final class Form extends RequestDialog {
         return this;
     }
 
-    /** Shows the dialog. When it closes, passes on the input, or empty if the user cancelled. */
+    /** Shows the dialog. When it closes, {@code closed} receives the input, or empty if the user cancelled. */
     public <T> void ask(Supplier<T> input, Consumer<Optional<T>> closed) {
         AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
         onClosed(() -> closed.accept(result.get()));

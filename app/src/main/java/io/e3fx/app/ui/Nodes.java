@@ -91,7 +91,7 @@ public final class Nodes {
         });
     }
 
-    /** A menu item whose text is shown literally. */
+    /** A menu item that does not treat underscores as mnemonics. */
     public static MenuItem menuItem(String text, Runnable action) {
         MenuItem item = new MenuItem(text);
         item.setMnemonicParsing(false);
@@ -155,7 +155,7 @@ public final class Nodes {
         return segmented;
     }
 
-    /** One button for each value. The selection and the property follow each other. */
+    /** Creates one button per value, and keeps the selected button and the property in sync. */
     public static <T> SegmentedButton segmented(
             List<T> values, Property<T> selected, Function<T, ToggleButton> button) {
         SegmentedButton segmented = segmented(values.stream().map(button).toArray(ToggleButton[]::new));

@@ -102,7 +102,7 @@ public abstract class RequestDialog {
         return content;
     }
 
-    /** Shows the reason instead of the action button, while there is one. */
+    /** While {@code reason} is present, shows it and hides the action button. */
     protected final void denyWhen(ObservableValue<Optional<String>> reason) {
         Label label = Nodes.paragraph("", "remark");
         label.setId("dialog-denial");
@@ -144,7 +144,7 @@ public abstract class RequestDialog {
         scope.add(action::run);
     }
 
-    /** Closed with the dialog. */
+    /** The subscriptions that are released when the dialog closes. */
     protected final Subscriptions scope() {
         return scope;
     }
@@ -153,7 +153,7 @@ public abstract class RequestDialog {
         content.getChildren().addAll(parts);
     }
 
-    /** Leaves the title to the window frame, for content that needs the height of a small screen. */
+    /** Hides the header to save height on a small screen. The title bar still shows the title. */
     protected final void hideHead() {
         Nodes.show(head, false);
     }
@@ -188,7 +188,7 @@ public abstract class RequestDialog {
         return Nodes.paragraph(text, "dialog-sentence");
     }
 
-    /** The first few of the affected paths. */
+    /** Lists the first few paths, followed by the number of remaining ones. */
     public static VBox paths(List<?> paths, Texts texts) {
         VBox lines = Nodes.column("field");
         paths.stream()
@@ -219,7 +219,7 @@ public abstract class RequestDialog {
         problem.setText(message);
         Nodes.show(problem, !message.isEmpty());
         if (problem.isVisible() && dialog.getDialogPane().getContent() instanceof ScrollPane scroll) {
-            // On a short screen, the message may lie below the visible part.
+            // Scroll to the message, which may be out of view on a short screen.
             scroll.applyCss();
             scroll.layout();
             scroll.setVvalue(scroll.getVmax());

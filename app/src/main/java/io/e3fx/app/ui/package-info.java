@@ -1,4 +1,4 @@
-/** Controls, dialogs and texts that all features share, and the hand-over of work to the FX thread. */
+/** Controls, dialogs and texts that all features share, and the delivery of background results to the FX thread. */
 @NullMarked
 package io.e3fx.app.ui;
 

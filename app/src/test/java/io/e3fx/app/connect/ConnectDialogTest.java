@@ -182,7 +182,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void tabLeavesMappingField(FxRobot robot) {
+    void tabKeyMovesFocusOutOfMappingField(FxRobot robot) {
         robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of(""))));
         TextArea mapping = robot.lookup("#connect-mapping").queryAs(TextArea.class);
         robot.interact(mapping::requestFocus);
@@ -231,7 +231,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void preselectsSavedConnection(FxRobot robot) {
+    void selectingSavedConnectionFillsTheFields(FxRobot robot) {
         robot.interact(() -> {
             Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
             dialog.offer(List.of(kept), dialog::fill);
@@ -244,7 +244,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void commandReplacesPresetAndPresetDoesNotSelectSudo(FxRobot robot) {
+    void etcdctlCommandReplacesPresetValuesAndSudoStaysOff(FxRobot robot) {
         robot.interact(() -> {
             dialog.show(Connection.of(SshConnectionTest.form("node")).named("n"));
             robot.lookup("#connect-fill")
@@ -288,7 +288,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void cancelsCheck(FxRobot robot) throws Exception {
+    void cancellingCheckEnablesConnectAgain(FxRobot robot) throws Exception {
         TestCluster silent = kit.cluster();
         silent.member("m1").freeze();
         robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(silent.url()))));
@@ -311,7 +311,6 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         assertThat(opened.getFirst().endpoints()).containsExactly(endpoint);
     }
 
-    /** Whether the node is fully visible within the window. */
     private static boolean isFullyVisible(FxRobot robot, String query) {
         Node node = robot.lookup(query).query();
         Bounds bounds = FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));

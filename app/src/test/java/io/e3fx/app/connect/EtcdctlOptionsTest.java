@@ -22,7 +22,7 @@ class EtcdctlOptionsTest {
                 "alias e='etcdctl --endpoints a:1,b:2 --cacert \"/my ca\" --user me:p:w'",
                 "etcdctl --endpoints a:1,b:2 --cacert '/my ca' --user me:p:w put -- --key v\netcdctl --endpoints c:3"
             })
-    void findsTheOptions(String text) throws Exception {
+    void findsConnectionOptionsInCommandsAndVariables(String text) throws Exception {
         assertThat(EtcdctlOptions.areIn(text)).isTrue();
         assertThat(EtcdctlOptions.parse(text))
                 .isEqualTo(Map.of(
@@ -38,7 +38,7 @@ class EtcdctlOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"etcdctl --endpoints=$E", "etcdctl --key 'a", "etcdctl --key", "etcdctl -d example.com"})
-    void rejectsWhatItWouldHaveToGuess(String text) {
+    void rejectsVariableExpansionIncompleteInputAndSrvDiscovery(String text) {
         assertThatThrownBy(() -> EtcdctlOptions.parse(text)).isInstanceOf(ConnectForm.InvalidFieldException.class);
     }
 

@@ -41,7 +41,7 @@ class ToolPanesTest {
         robot.interact(() -> panes.open("test"));
         double height = height();
         for (int i = 0; i < 3; i++) {
-            // The main area has enough spare height only for the small change.
+            // The main area can absorb 10 pixels, but 90 pixels must also shrink the open pane.
             shrink(robot, 10);
             assertThat(height()).isCloseTo(height, within(1.0));
             shrink(robot, 90);

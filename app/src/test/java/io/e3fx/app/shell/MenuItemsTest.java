@@ -41,7 +41,7 @@ class MenuItemsTest {
                     offered.set(isOffered);
                     menu.show();
                     if (!isOffered) {
-                        // As a change of style does.
+                        // Lay out the hidden row, as a style change would.
                         ((Parent) edit.getStyleableNode()).requestLayout();
                     }
                     edit.getParentPopup().getScene().getRoot().layout();

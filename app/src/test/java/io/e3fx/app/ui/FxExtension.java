@@ -35,8 +35,8 @@ import org.testfx.util.WaitForAsyncUtils;
  */
 public final class FxExtension extends ApplicationExtension {
     /**
-     * At least as long as the longest test deadline, because a busy machine can take many seconds to render the first
-     * frame.
+     * The timeout for work on the FX thread. It is at least the longest test deadline, because a busy machine can take
+     * many seconds to render the first frame.
      */
     private static final long HUNG_MILLIS = 60_000;
 
@@ -144,7 +144,7 @@ public final class FxExtension extends ApplicationExtension {
         return super.moveTo(found(place), motion);
     }
 
-    /** Sends the key events of each character without TestFX' pause of 75 ms between them. */
+    /** Sends the key events of each character without TestFX's pause of 75 ms between them. */
     @Override
     public FxRobot write(String text) {
         Scene scene = onFx(() -> window(Window::isFocused).getScene());
@@ -202,7 +202,10 @@ public final class FxExtension extends ApplicationExtension {
         });
     }
 
-    /** Returns whether the node was under the pointer and was clicked. Call it on the FX thread, and only headless. */
+    /**
+     * Clicks the node unless another node covers it, and returns whether it did. Call this method on the FX thread, and
+     * only in headless mode.
+     */
     public boolean clickUnlessCovered(Node node) {
         Node target = node;
         for (Node above = node; above != null; above = above.getParent()) {

@@ -68,7 +68,7 @@ class RequestDialogTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void enterOnCheckBoxKeepsItAndRunsOnlyHarmlessAction(boolean isDestructive, FxRobot robot) {
+    void enterDoesNotToggleCheckBoxAndRunsActionUnlessDestructive(boolean isDestructive, FxRobot robot) {
         robot.interact(() -> {
             Stage owner = new Stage();
             owner.setScene(new Scene(new Pane(), 900, 600));

@@ -102,7 +102,10 @@ final class ActivityView extends BorderPane {
                 Nodes.row("activity-bar", grouping, measure));
     }
 
-    /** Adds a rate. Its header and the drop-down list both sort by it and select it for the charts. */
+    /**
+     * Adds the column of a measure. Clicking its header, or selecting the measure in the drop-down list, sorts the
+     * table by that measure and shows it in the charts.
+     */
     private void addColumn(Measure shown) {
         table.column(shown.name(), 120, row -> rate(row, shown))
                 .sortedBy(Comparator.comparingLong(row -> row.counts().get(shown)));

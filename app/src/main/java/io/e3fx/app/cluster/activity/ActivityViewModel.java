@@ -49,7 +49,7 @@ final class ActivityViewModel {
         return problem;
     }
 
-    /** Starts over with a literal or quoted prefix. An empty one means all keys of the connection. */
+    /** Starts a new measurement of a literal or quoted prefix. An empty prefix means all keys of the connection. */
     void start(String typed) {
         Bytes top = page.session().access().start().prefix();
         Bytes prefix = typed.isBlank() ? top : Bytes.parse(typed.strip());

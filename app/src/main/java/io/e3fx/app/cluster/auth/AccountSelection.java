@@ -87,7 +87,7 @@ record AccountSelection(
         NOT_ROOT,
         /** The action needs a selected user, role or permission. */
         NO_SELECTION,
-        /** The root user cannot be changed while authentication is enabled. */
+        /** While authentication is enabled, the root user cannot be removed and its roles cannot be changed. */
         ROOT_USER,
         /** The root role always has all permissions. */
         ROOT_ROLE,

@@ -73,7 +73,10 @@ public final class AccountsTool implements Tool {
                 : creations);
     }
 
-    /** Returns the pause between polls: a second per user and role, because reading each one costs a Raft entry. */
+    /**
+     * Returns the pause between polls: one second per user and role, because reading each costs a Raft entry, but at
+     * least {@link #MIN_POLL_SECONDS}.
+     */
     private Duration pause() {
         Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
         int count = last.users().size() + last.roles().size();
@@ -113,7 +116,7 @@ public final class AccountsTool implements Tool {
                                         ? page.text("accounts.SIGN_IN.refused", input.name())
                                         : page.describe(failure)));
                         if (action != Action.SIGN_IN) {
-                            // Refresh even after a failure, because the earlier changes were applied.
+                            // Refresh even after a failure, because some of the changes may have been applied.
                             poll.refresh();
                         }
                     });

@@ -46,7 +46,7 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
         commands.on(OPEN, () -> panes.open(ID));
     }
 
-    /** Uses the admin token of a local member, and otherwise the connection's user. */
+    /** Reads each member's clients, with the admin token if the member is local, or else as the connection's user. */
     private ObservedClients read(List<ObservedMember> all) throws InterruptedException {
         ConnectionSettings access = page.session().access();
         // Behind a tunnel, a loopback address belongs to another computer.

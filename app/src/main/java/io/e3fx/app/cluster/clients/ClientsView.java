@@ -171,7 +171,7 @@ final class ClientsView extends BorderPane {
         return client.methods().stream()
                 .filter(method -> method.bytesPerSecond() > 0)
                 .findFirst()
-                // A stream that only receives events has no request whose keys would explain its traffic.
+                // Show only the method's name if it has traffic but no new requests, as a watch does.
                 .map(top -> top.requestsPerSecond() == 0
                         ? top.name()
                         : ui.text("busiest", top.name(), top.requestsPerSecond(), top.keys()))

@@ -1,4 +1,4 @@
-/** The Clients page: who sends which requests to e3fx members. */
+/** The Clients section, which shows who sends which requests to e3fx members. */
 @NullMarked
 package io.e3fx.app.cluster.clients;
 

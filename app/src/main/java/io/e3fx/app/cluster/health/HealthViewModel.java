@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Evaluates each poll of the members. Sends no requests. Confined to the FX thread. */
+/** Derives health findings from each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
     /** A problem in a few words, for the tab of its cluster. */
     public record Badge(String text, Banner.Tone tone) {}
@@ -60,7 +60,7 @@ public final class HealthViewModel {
         return banners.getReadOnlyProperty();
     }
 
-    /** The title of the first critical finding. */
+    /** The title of the first finding that is shown as a banner. */
     public Optional<String> criticalProblem() {
         return banners.get().stream().findFirst().map(FindingText::title);
     }
@@ -84,7 +84,10 @@ public final class HealthViewModel {
         return finding instanceof Finding.NoQuorum ? Optional.of(texts.get("badge.noQuorum")) : Optional.empty();
     }
 
-    /** From the next poll on, reports a mismatch until a later check clears it or a compared member is removed. */
+    /**
+     * Records the result of a consistency check. A mismatch is reported from the next poll on, until a later check
+     * clears it or one of the compared members is removed.
+     */
     void compared(Finding.Compared result) {
         if (result.severity() == Finding.Severity.CRITICAL) {
             mismatch = Optional.of(result);

@@ -31,7 +31,7 @@ final class MemberComparisonView extends BorderPane {
         this.context = context;
         Controls ui = new Controls(context.texts(), "replicas");
         TextField typed = ui.input("key", ui.text("key"));
-        // Reuse the selected key where possible, because parsing its text would drop a trailing separator.
+        // Reuse the current key if its text is unchanged, because parsing the text would drop a trailing separator.
         Runnable read = () -> model.compare(model.keyProperty()
                 .get()
                 .filter(key -> key.text().equals(typed.getText()))

@@ -87,7 +87,7 @@ public final class OverviewTool implements Tool {
         page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
     }
 
-    /** The members for which a membership change may be the remedy. */
+    /** Returns the finding's members if a membership change could resolve it; otherwise an empty list. */
     private static List<String> changeable(Finding finding) {
         return switch (finding) {
             case Finding.Down down -> down.members();

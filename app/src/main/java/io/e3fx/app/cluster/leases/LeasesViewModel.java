@@ -25,7 +25,7 @@ final class LeasesViewModel implements AutoCloseable {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Each lease needs its own request, so polls are spaced out to take at most a tenth of the time. */
+    /** The pause after a poll is at least this many times the poll's duration, because each lease costs a request. */
     private static final int IDLE_FACTOR = 10;
 
     private final ClusterLeases leases;

@@ -44,7 +44,12 @@ public final class MaintenanceTool {
     private final MaintenanceViewModel model;
     private final MaintenanceView view;
 
-    /** {@code showProgress} opens the page that holds the {@link #view}. */
+    /**
+     * Creates the tool.
+     *
+     * @param showProgress opens the page that holds the {@link #view}
+     * @param compared receives the result of a consistency check
+     */
     public MaintenanceTool(
             Page page,
             MembersViewModel members,
@@ -84,7 +89,7 @@ public final class MaintenanceTool {
         commands.on(RECLAIM, () -> confirm(Action.RECLAIM))
                 .enableWhen(RECLAIM, view.enabled(Action.RECLAIM))
                 .denyWhen(RECLAIM, page.availability().denial(Need.MAINTAIN));
-        // The palette already lists RECLAIM as a menu command.
+        // Omit RECLAIM, which the palette already lists as a menu command.
         commands.offer(() -> Stream.of(Action.values())
                 .filter(action ->
                         action != Action.RECLAIM && view.enabled(action).getValue())
@@ -112,7 +117,8 @@ public final class MaintenanceTool {
             form.cautious();
         }
         Runnable start = () -> {
-            // This also moves the focus off the button. Otherwise, disabling the button would focus the next one.
+            // Showing the progress also moves the focus off the button. Otherwise, disabling the button would focus the
+            // next button.
             showProgress.run();
             operation.run();
         };

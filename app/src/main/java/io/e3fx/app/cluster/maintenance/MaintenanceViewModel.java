@@ -42,7 +42,7 @@ final class MaintenanceViewModel {
         DISARM,
         CHECK;
 
-        /** Whether the operation leaves the cluster unchanged. */
+        /** Whether the operation is read-only. */
         boolean isRead() {
             return this == SNAPSHOT || this == CHECK;
         }
@@ -169,7 +169,7 @@ final class MaintenanceViewModel {
         return cluster.get().etcdIndex().orElse(0);
     }
 
-    /** Discards the key history before this revision. */
+    /** Discards the key history before the given revision. */
     void compact(long index) {
         start(
                 Action.COMPACT,
@@ -208,7 +208,6 @@ final class MaintenanceViewModel {
         start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
     }
 
-    /** Transfers leadership to this member. */
     void moveLeader(ObservedMember next) {
         ObservedCluster members = cluster.get();
         start(
@@ -217,7 +216,7 @@ final class MaintenanceViewModel {
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
-    /** Compares the members' keys; {@code compared} receives a conclusive result. */
+    /** Checks whether the members hold the same data. {@code compared} receives the result if it is conclusive. */
     void checkConsistency(Consumer<Finding.Compared> compared) {
         ObservedCluster members = cluster.get();
         start(
@@ -269,7 +268,7 @@ final class MaintenanceViewModel {
                 failure -> finish(
                         failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                                 ? texts.get("maintenance.none")
-                                : failureMessages.apply(failure) + partly(action, done)));
+                                : failureMessages.apply(failure) + partialResult(action, done)));
     }
 
     private void finish(String report) {
@@ -278,7 +277,7 @@ final class MaintenanceViewModel {
     }
 
     private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
-        // Do not list the member that sent the snapshot as skipped. Without a quorum, it too is in notReady.
+        // Do not list the member that sent the snapshot as skipped. Without a quorum, that member is in notReady too.
         String skipped = skipped(notReady.stream()
                 .filter(member -> !(result instanceof Outcome.Saved saved
                         && saved.member().equals(member.name())))
@@ -303,7 +302,7 @@ final class MaintenanceViewModel {
                         FindingText.of(finding, background.scheduler().instant(), texts::get);
                 yield texts.join(texts.get("maintenance.CHECK.done", text.title(), text.remedy()), skipped);
             }
-            case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partly(action, done);
+            case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partialResult(action, done);
 
             case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
             case Outcome.Unreachable(List<ObservedMember> members) ->
@@ -328,7 +327,7 @@ final class MaintenanceViewModel {
     }
 
     /** Describes the members that were defragmented before the operation stopped. */
-    private static String partly(Action action, Supplier<String> done) {
+    private static String partialResult(Action action, Supplier<String> done) {
         return action == Action.DEFRAGMENT || action == Action.RECLAIM ? "   " + done.get() : "";
     }
 

@@ -1,4 +1,4 @@
-/** The Maintenance section: compaction, defragmentation, alarms and snapshots. */
+/** The maintenance panel of the overview: compaction, defragmentation, alarms and snapshots. */
 @NullMarked
 package io.e3fx.app.cluster.maintenance;
 

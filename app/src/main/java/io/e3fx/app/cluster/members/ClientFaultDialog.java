@@ -18,7 +18,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
-/** Asks for a fault that clients feel. The inputs that its kind does not take are disabled. */
+/** Prompts for a fault that affects a member's clients. Fields that the selected kind does not use are disabled. */
 record ClientFaultDialog(Page page, Consumer<ClusterCommand> send) {
     void show(String member) {
         Controls ui = page.controls("clientFault");
@@ -85,7 +85,7 @@ record ClientFaultDialog(Page page, Consumer<ClusterCommand> send) {
         return field.isDisable() ? "" : field.getText();
     }
 
-    /** Returns zero if the text is invalid. */
+    /** Parses the field, or its prompt text if the field is blank or disabled. Returns zero if the text is invalid. */
     private static Duration duration(TextField field) {
         return Durations.parse(
                         text(field).isBlank()

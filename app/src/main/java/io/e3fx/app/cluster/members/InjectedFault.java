@@ -56,7 +56,7 @@ public record InjectedFault(
         return fault.prefix().isEmpty() ? name : name + " (" + fault.prefix() + ")";
     }
 
-    /** Whether the fault has a duration; otherwise it is already over. */
+    /** Whether the fault has a duration, as opposed to being a one-time event. */
     public boolean lasts() {
         return client.map(fault -> fault.kind().lasts()).orElse(true);
     }

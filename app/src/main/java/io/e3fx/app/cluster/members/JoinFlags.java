@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class JoinFlags {
     private final Page page;
 
-    /** By peer URLs. etcd learns a member's name only when it starts. */
+    /** The names entered for added members, by peer URLs. etcd learns a member's name only when the member starts. */
     private final Map<Set<URI>, String> names = new HashMap<>();
 
     JoinFlags(Page page) {
@@ -56,7 +56,10 @@ final class JoinFlags {
                 .confirm(() -> page.host().copy(flags, ui.text("flags")));
     }
 
-    /** Any unique name will do for an unstarted member, because etcd matches members by their peer URLs. */
+    /**
+     * Returns the member's name. An unstarted member gets the name that was entered, or else its ID: any unique name
+     * works, because etcd matches members by their peer URLs.
+     */
     private String name(Member member) {
         return member.clientUrls().isEmpty()
                 ? names.getOrDefault(Set.copyOf(member.peerUrls()), member.id())

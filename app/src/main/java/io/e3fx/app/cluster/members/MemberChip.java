@@ -29,7 +29,7 @@ final class MemberChip extends Button {
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(accessibleTextProperty());
         setTooltip(whole);
-        // Add a tooltip, because the labels are truncated when many members share the strip.
+        // Give the labels the tooltip too, because they are truncated when many members share the strip.
         name.setTooltip(whole);
         role.setTooltip(whole);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The commands for a local member, matching those of the command line. */
+/** The commands in a local member's menu. */
 enum MemberCommand {
     START,
     LEAD,

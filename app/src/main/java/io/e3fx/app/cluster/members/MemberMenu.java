@@ -30,11 +30,6 @@ final class MemberMenu extends MenuButton {
     private List<MemberCommand> possible = List.of();
     private Function<MemberCommand, Optional<ClusterRejection>> rejections = _ -> Optional.empty();
 
-    /**
-     * Creates an empty menu.
-     *
-     * @param run runs the selected command
-     */
     MemberMenu(String member, BiConsumer<MemberCommand, String> run, Texts texts) {
         super("", new IconView(Icon.MORE));
         this.member = member;
@@ -50,7 +45,10 @@ final class MemberMenu extends MenuButton {
         setOnShowing(_ -> list());
     }
 
-    /** An open menu enables and disables its items, but does not replace them under the pointer. */
+    /**
+     * Sets the available commands. While the menu is open, its items are only enabled or disabled, not replaced, so
+     * that they do not move under the pointer.
+     */
     void show(List<MemberCommand> possible, Function<MemberCommand, Optional<ClusterRejection>> rejections) {
         this.possible = possible;
         this.rejections = rejections;

@@ -25,7 +25,7 @@ public final class MembersViewModel {
      *
      * @param process the process state; empty unless the member is local
      * @param failure why the process crashed or failed to start, with the path of its log
-     * @param rejections why the launcher would reject a change of this member
+     * @param rejections why the launcher would reject wiping or removing this member
      */
     public record Card(
             ObservedMember member,
@@ -82,7 +82,7 @@ public final class MembersViewModel {
         return faults.getReadOnlyProperty();
     }
 
-    /** Whether any member is on this machine, so that it can be started and stopped. */
+    /** Whether e3fx manages the process of any member, and so can start and stop it. */
     public boolean isLocal() {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
     }
@@ -144,7 +144,10 @@ public final class MembersViewModel {
         return change.rejection(name, others, ready);
     }
 
-    /** The cluster learns a member's name only when it first starts, but its process is controlled by name. */
+    /**
+     * Gives an unstarted local member its name, which commands need to address its process. The cluster learns the name
+     * only when the member first starts.
+     */
     private ObservedMember withLocalName(ObservedMember member) {
         if (member.observedState() != ObservedMember.ObservedState.UNSTARTED) {
             return member;
@@ -174,7 +177,8 @@ public final class MembersViewModel {
             case ProcessState.Stopping _ -> Optional.of(KnownCause.STOPPING);
             case ProcessState.Starting _
             when !card.member().observedState().isConnected() -> Optional.of(KnownCause.STARTING);
-            // Injected faults spare the app, so they are no cause if the member does not respond to the app.
+            // Partitions and delays affect only peer traffic, so they do not explain a member that fails to respond to
+            // the app.
             case ProcessState.Up _ ->
                 faults.stream()
                         .filter(fault -> fault.member().equals(name)

@@ -82,7 +82,7 @@ public final class MembershipActions {
                 : List.of());
     }
 
-    /** Creates a menu of the changes to the named members. The names are read each time it opens. */
+    /** Creates a menu of membership changes for the named members. The names are read each time the menu opens. */
     public Node menu(Supplier<List<String>> names) {
         MenuButton menu = ui.named("menu", new MenuButton(), Styles.SMALL);
         menu.setOnShowing(_ -> menu.getItems()

@@ -28,7 +28,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
-/** Previews a change of membership as the members' state changes, and makes it once the user confirms. */
+/** Shows a live preview of how a membership change affects the quorum, and applies the change on confirmation. */
 final class MembershipDialog extends RequestDialog {
     private static final int MAX_PORT = 65535;
 
@@ -88,7 +88,10 @@ final class MembershipDialog extends RequestDialog {
         scope().onChange(this::preview, cluster, urls.textProperty(), learner.selectedProperty());
     }
 
-    /** Parses a comma-separated list; returns no URL if any is invalid. etcd requires both the scheme and the port. */
+    /**
+     * Parses comma-separated peer URLs, each of which needs a scheme and a port. Returns an empty list if any URL is
+     * invalid.
+     */
     static List<URI> peerUrls(String text) {
         try {
             List<Endpoint> all = Stream.of(text.split(","))

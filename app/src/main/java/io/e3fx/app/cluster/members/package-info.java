@@ -1,4 +1,4 @@
-/** The cluster's members with their roles, terms and indexes, and maintenance of their databases. */
+/** The cluster's members: their roles, terms and indexes, membership changes, and commands for local members. */
 @NullMarked
 package io.e3fx.app.cluster.members;
 

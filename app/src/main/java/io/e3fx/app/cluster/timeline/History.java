@@ -27,7 +27,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last hour of a cluster, in bounded memory. Has no clock and does no I/O. Not thread-safe. */
+/**
+ * The last hour of a cluster's roles, events and metrics, in bounded memory. Has no clock and does no I/O. Not
+ * thread-safe.
+ */
 final class History {
 
     static final Duration RETENTION = Duration.ofHours(1);
@@ -40,7 +43,7 @@ final class History {
     /** Writes count as continuously available only between acknowledgements that are at most this far apart. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
-    /** Samples write latencies at this interval, so that an hour of them fits in a track. */
+    /** The sampling interval of write latencies, long enough that an hour of samples fits in a track. */
     private static final Duration LATENCY_STEP = Duration.ofMillis(500);
 
     record Lane(String name, Track<Role> roles, Track<List<Fault>> faults) {}
@@ -134,7 +137,7 @@ final class History {
         previous = null;
     }
 
-    /** The members by name, including those that were removed in the last hour. */
+    /** Returns one lane per member, sorted by name, including members that were removed in the last hour. */
     List<Lane> lanes() {
         return lanes.values().stream().sorted(Comparator.comparing(Lane::name)).toList();
     }
@@ -143,7 +146,7 @@ final class History {
         return Objects.requireNonNull(metrics.get(metric));
     }
 
-    /** The member with the highest value of a signal. */
+    /** Tracks the name of the member that has the highest value of the metric. */
     Track<String> highest(Metric metric) {
         return highest.computeIfAbsent(metric, _ -> new Track<>(MAX_SILENCE));
     }
@@ -207,7 +210,7 @@ final class History {
         if (known == null && lanes.size() >= MAX_LANES) {
             return;
         }
-        // A member has no name until it first starts.
+        // Rebuild the lane with the current name, because a member gets its name only when it first starts.
         Lane lane = known == null
                 ? new Lane(name, new Track<>(MAX_SILENCE), new Track<>(MAX_SILENCE))
                 : new Lane(name, known.roles(), known.faults());
@@ -267,7 +270,7 @@ final class History {
         lane.faults().observe(now.at(), faults);
     }
 
-    /** A wiped member rejoins with the same name but a new ID, and keeps its lane in the chart. */
+    /** Returns the former ID of a wiped member, which rejoins with the same name but a new ID and keeps its lane. */
     private Optional<String> predecessor(Observation now, String name) {
         return lanes.entrySet().stream()
                 .filter(lane -> lane.getValue().name().equals(name))

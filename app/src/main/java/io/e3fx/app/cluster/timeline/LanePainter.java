@@ -87,7 +87,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             String name = texts.faults(span.value());
             double tagWidth = pen.width(name) + pen.em();
             double tagLeft = left + width - tagWidth;
-            // Leaves room for the label of the role.
+            // Draw the name only if it does not cover the role's label.
             if (tagLeft > axis.x(lastRoleChange(lane, span)) + 6 * pen.em()) {
                 pen.fill(Ink.WARNING, tagLeft, top, tagWidth, height);
                 pen.text(Ink.SURFACE, name, tagLeft + pen.em() / 2, top + height / 2);
@@ -95,7 +95,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         }
     }
 
-    /** Draws a mark for each fault without a duration; the list of events names it. */
+    /** Draws an unlabelled mark for each one-time fault. The event list gives the fault's name. */
     private void instantFaults(Lane lane, double top) {
         for (TimelineEvent event : history.events()) {
             if (event instanceof TimelineEvent.FaultInjected(Instant at, String member, Fault fault)

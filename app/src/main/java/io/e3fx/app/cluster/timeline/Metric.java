@@ -14,7 +14,8 @@ enum Metric {
     LAG,
     /** The largest database of a member, in bytes. */
     DB_SIZE,
-    // The rest are the signals of the same name: the highest latency, or the sum over all members.
+    // Each remaining metric charts the Signal of the same name: the maximum over all members for a latency, and
+    // otherwise the sum.
     FSYNC,
     COMMIT,
     ROUND_TRIP,

@@ -3,7 +3,7 @@ package io.e3fx.app.cluster.timeline;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A step of the write probe. Probes overlap, and go to the members in turn. */
+/** An event of the write probe. Probes may overlap, and are sent to the members in turn. */
 sealed interface ProbeEvent {
 
     record Sent(Instant at, int endpointCount) implements ProbeEvent {}

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Maps the {@code range} that ends at {@code to} onto the pixels from {@code left} to {@code right}. */
+/** Maps the time range that ends at {@code to} onto the x coordinates from {@code left} to {@code right}. */
 record TimeAxis(Instant to, Duration range, double left, double right) {
 
     private static final long[] STEP_SECONDS = {5, 10, 15, 30, 60, 120, 300, 600, 900, 1800};

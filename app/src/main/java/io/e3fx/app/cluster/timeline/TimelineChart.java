@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.timeline.Palette.Ink;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
@@ -237,13 +238,7 @@ public final class TimelineChart extends Region {
         ObservableValue<Window> window = node.sceneProperty().flatMap(Scene::windowProperty);
         ObservableValue<Boolean> isRestored = window.flatMap(shown ->
                 shown instanceof Stage stage ? stage.iconifiedProperty().not() : shown.showingProperty());
-        return and(window.flatMap(Window::showingProperty), and(isRestored, treeVisible(node)));
-    }
-
-    private static ObservableValue<Boolean> treeVisible(Node node) {
-        return and(
-                node.visibleProperty(),
-                node.parentProperty().flatMap(TimelineChart::treeVisible).orElse(true));
+        return and(window.flatMap(Window::showingProperty), and(isRestored, Nodes.onScreen(node)));
     }
 
     private static ObservableValue<Boolean> and(ObservableValue<Boolean> first, ObservableValue<Boolean> second) {

@@ -23,7 +23,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
-/** The Timeline section: the chart, its range, the switch of the write probe, and the list of events. */
+/** The Timeline section: the chart, its time range, the write probe's check box, and the list of events. */
 final class TimelineView extends BorderPane {
 
     private static final List<Duration> RANGES =

@@ -46,7 +46,7 @@ public final class TimelineViewModel implements AutoCloseable {
         probing.subscribe((_, _) -> restartProbe());
     }
 
-    /** Continues the history with the polls of the given session. */
+    /** Starts recording the polls of the given session, and keeps the history so far. */
     public void follow(KeyspaceSession polling, MembersViewModel members) {
         if (session.equals(Optional.of(polling))) {
             return;
@@ -76,7 +76,7 @@ public final class TimelineViewModel implements AutoCloseable {
         return updated;
     }
 
-    /** Whether the user wants the write probe. */
+    /** Whether the user has enabled the write probe. */
     BooleanProperty probingProperty() {
         return probing;
     }
@@ -86,7 +86,7 @@ public final class TimelineViewModel implements AutoCloseable {
         return rejection;
     }
 
-    /** Raises the rate of the probe until the subscription is cancelled. */
+    /** Raises the write probe's rate until the returned subscription is cancelled. */
     Subscription whileShown() {
         countShown(1);
         return () -> countShown(-1);

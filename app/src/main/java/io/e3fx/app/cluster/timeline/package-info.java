@@ -1,4 +1,4 @@
-/** The last hour of a cluster: roles, elections, faults, gaps without writes, and charts. */
+/** The Timeline section: a cluster's roles, elections, faults, write outages and metrics in the last hour. */
 @NullMarked
 package io.e3fx.app.cluster.timeline;
 

@@ -19,7 +19,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 /** Tails the merged logs of all members, or one member's log, while the view is visible. Confined to the FX thread. */
 final class LogsViewModel implements AutoCloseable {
 
-    /** Frequent enough to look live. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
 
     private static final int MAX_LINES = 5_000;
@@ -87,7 +86,7 @@ final class LogsViewModel implements AutoCloseable {
         reading.cancel();
     }
 
-    /** Reads the log from the start again, because a cancelled read may have lost lines. */
+    /** Reloads the tail of the log instead of resuming, because a cancelled read may have lost lines. */
     private void read() {
         reading.cancel();
         if (isVisible && follows.get()) {

@@ -55,7 +55,10 @@ public record KnownClusters(
 
     private static final int MAX_RECENT = 6;
 
-    /** This limit is far higher than that for recent addresses, because losing a mark costs the user more. */
+    /**
+     * The limit on production addresses and on clusters with marked keys. It is far higher than the limit on recent
+     * addresses, because losing a mark costs the user more.
+     */
     private static final int MAX_MARKS = 200;
 
     public KnownClusters {

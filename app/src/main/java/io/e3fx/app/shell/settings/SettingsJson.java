@@ -66,7 +66,7 @@ final class SettingsJson {
                 .with("bookmarks", marks)
                 .with("connections", json(clusters.connections()))
                 .with("open", json(clusters.open()));
-        // A window that was never shown has no position.
+        // Omit the bounds of a window that was never shown, because its position is NaN.
         return settings.bounds()
                 .filter(at -> Double.isFinite(at.x() + at.y()))
                 .map(at -> json.with("x", at.x())
@@ -78,7 +78,10 @@ final class SettingsJson {
                 .toString();
     }
 
-    /** Format 3 only adds fields. It is used once one is set, so that earlier releases do not save the file without it. */
+    /**
+     * Returns the format version to write. Format 3 only adds fields, and is used only if one of them is set. Earlier
+     * releases do not overwrite a newer format, so they cannot drop those fields.
+     */
     private static int version(KnownClusters clusters) {
         boolean hasNewFields = Stream.concat(clusters.connections().stream(), clusters.open().stream())
                 .map(Connection::form)

@@ -194,7 +194,7 @@ public final class SettingsStore {
                     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
                     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
                 });
-        // The window manager adds and reports the frame only after the window is shown.
+        // Fit the window to the screen again once its frame size is known, which is only after it is shown.
         stage.sceneProperty()
                 .flatMap(Scene::yProperty)
                 .subscribe((_, _) -> background.mailbox().post(() -> {
@@ -215,7 +215,9 @@ public final class SettingsStore {
                         screen.getVisualBounds().contains(bounds.x() + MIN_VISIBLE, bounds.y() + MIN_VISIBLE / 2));
     }
 
-    /** Always writes the latest settings, so that a delayed task cannot save outdated ones. */
+    /**
+     * Saves the latest settings, so that a delayed task cannot save outdated ones. Returns the error message, if any.
+     */
     private synchronized Optional<String> write() {
         try {
             file.save(settings);
@@ -225,7 +227,7 @@ public final class SettingsStore {
         }
     }
 
-    /** A setting whose changes are saved. */
+    /** Creates a property that saves the settings whenever it changes. */
     private <T> ObjectProperty<T> stored(T initial) {
         ObjectProperty<T> setting = new SimpleObjectProperty<>(initial);
         setting.subscribe((_, _) -> save());

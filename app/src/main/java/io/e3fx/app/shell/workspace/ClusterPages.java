@@ -220,7 +220,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
                 : scoped;
     }
 
-    /** Opens the other keyspace's page in the background if the user watches keys in it. */
+    /** Applies new key counts, and opens the other keyspace's page in the background if the user watches keys in it. */
     private void accept(KeyCounts now) {
         if (isClosed) {
             return;

@@ -94,7 +94,7 @@ final class CommandRules {
         Map.of(Need.PUT, PUTS, Need.DELETE, DELETES, Need.DRAFT, DRAFTS, Need.READ, READS)
                 .forEach((need, group) ->
                         group.forEach(command -> commands.denyWhen(command, availability.denial(need))));
-        // Time travel can always be left.
+        // Never deny this toggle at a past revision, so that the user can always return to the present.
         commands.denyWhen(
                 AppCommand.BROWSE_REVISION,
                 cluster.sourceProperty()

@@ -33,7 +33,7 @@ public final class MenuItems {
         this.table = table;
     }
 
-    /** Items for the commands of one page. */
+    /** Creates items for the commands of a fixed table. */
     public MenuItems(Texts texts, CommandTable table) {
         this(texts, new SimpleObjectProperty<>(table));
     }
@@ -77,7 +77,7 @@ public final class MenuItems {
         return item;
     }
 
-    /** The command lines of the "Copy as" menu. */
+    /** Creates the items of the "Copy as" menu. */
     public static List<MenuItem> copyAs(Function<AppCommand, MenuItem> item) {
         return separated(CopyCommands.groups().stream()
                 .map(group -> group.stream().map(item).toList())
@@ -117,7 +117,7 @@ public final class MenuItems {
 
     private static void show(MenuItem item, boolean isVisible) {
         item.setVisible(isVisible);
-        // JavaFX keeps the column positions that the row was given while it was hidden.
+        // Lay the row out again, or JavaFX keeps the column positions from when the row was hidden.
         if (item.getStyleableNode() instanceof Parent row) {
             row.requestLayout();
         }

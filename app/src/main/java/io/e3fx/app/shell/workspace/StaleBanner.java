@@ -36,7 +36,7 @@ final class StaleBanner {
     /**
      * Creates the banner, initially hidden.
      *
-     * @param tunnel the connection's SSH tunnel; if it fails, that failure is shown as the cause
+     * @param tunnel the connection's tunnel; if it fails, that failure is shown as the cause
      * @param startLocal starts a stopped local cluster
      * @param memberData offers a member's local data when there is no quorum
      * @param reconnect retries the connection

@@ -40,7 +40,7 @@ final class ValueCommands {
                 .enableWhen(AppCommand.MINIFY, editor.value().formattableProperty());
     }
 
-    /** Searches the visible text: the value, a comparison, or a merge result. */
+    /** Wraps an action on the finder of the visible text: the value, a comparison, or a merge result. */
     private static Runnable finding(EditorView editor, Consumer<Finder> action) {
         return () -> editor.shownFinder().ifPresent(action);
     }

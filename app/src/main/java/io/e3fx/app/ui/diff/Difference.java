@@ -78,9 +78,9 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
 
     public static Difference between(String before, String after) {
         // Most values have no trailing line break. If both lack one, that is not a difference.
-        boolean isSimilar = !before.endsWith("\n") && !after.endsWith("\n");
-        List<String> old = ValueLines.of(isSimilar ? terminated(before) : before);
-        List<String> now = ValueLines.of(isSimilar ? terminated(after) : after);
+        boolean bothLackNewline = !before.endsWith("\n") && !after.endsWith("\n");
+        List<String> old = ValueLines.of(bothLackNewline ? terminated(before) : before);
+        List<String> now = ValueLines.of(bothLackNewline ? terminated(after) : after);
         List<Row> rows = new ArrayList<>();
         int done = 0;
         int shift = 0;

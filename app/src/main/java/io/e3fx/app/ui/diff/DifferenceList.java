@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DifferenceList extends ListView<Difference.Row> {
 
-    /** The most rows shown. Nobody reads further, so the rest are only counted. */
+    /** The maximum number of rows shown. Further rows are only counted. */
     static final int MAX_ROWS = 5_000;
 
     /** Longer lines are truncated because their layout is slow. */

@@ -18,7 +18,7 @@ record Marks(List<Span> before, List<Span> after) {
     /** Longer lines get no word diff, which would be slow to compute and to display. */
     static final int MAX_CHARACTERS = 2_000;
 
-    /** The most line pairs per hunk that get a word diff, which is of no use in a larger change. */
+    /** The maximum number of line pairs per hunk that get a word diff. Further pairs are not highlighted. */
     static final int MAX_PAIRS = 1_000;
 
     private static final Marks NONE = new Marks(List.of(), List.of());

@@ -43,7 +43,7 @@ public record Merge(List<Part> parts) {
         return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
     }
 
-    /** Walks both lists of changes side by side. Confined to its caller. */
+    /** Merges the hunks of both sides in one pass. Not thread-safe. */
     private static final class Merger {
         private final List<String> base;
         private final List<String> mine;

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.ui.text.Edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -166,22 +167,13 @@ public record MergeText(String text, List<ConflictRange> places) {
         if (now.equals(text)) {
             return this;
         }
-        int maxLength = Math.min(text.length(), now.length());
-        int same = 0;
-        while (same < maxLength && text.charAt(same) == now.charAt(same)) {
-            same++;
-        }
-        int sameEnd = 0;
-        while (sameEnd < maxLength - same
-                && text.charAt(text.length() - 1 - sameEnd) == now.charAt(now.length() - 1 - sameEnd)) {
-            sameEnd++;
-        }
-        int end = text.length() - sameEnd;
+        Edit edit = Edit.between(text, now);
+        int end = edit.at() + edit.removed().length();
         int shift = now.length() - text.length();
         List<ConflictRange> next = new ArrayList<>();
         int previousEnd = 0;
         for (ConflictRange place : places) {
-            ConflictRange moved = afterTyping(place, same, end, shift).notBefore(previousEnd);
+            ConflictRange moved = afterTyping(place, edit.at(), end, shift).notBefore(previousEnd);
             next.add(moved);
             previousEnd = moved.to();
         }

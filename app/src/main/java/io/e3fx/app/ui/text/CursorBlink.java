@@ -8,7 +8,7 @@ import javafx.scene.Node;
 /** Blinks the cursor in editable text. Confined to the FX thread. */
 final class CursorBlink {
 
-    private static final Duration HALF = Duration.ofMillis(530);
+    private static final Duration HALF_PERIOD = Duration.ofMillis(530);
 
     private final Node caret;
     private final Ticker blinking;
@@ -16,7 +16,7 @@ final class CursorBlink {
     CursorBlink(Node caret) {
         this.caret = caret;
         caret.setVisible(false);
-        blinking = new Ticker(Scheduler.SYSTEM, HALF, () -> caret.setVisible(!caret.isVisible()));
+        blinking = new Ticker(Scheduler.SYSTEM, HALF_PERIOD, () -> caret.setVisible(!caret.isVisible()));
     }
 
     /** Shows the cursor, steady or blinking, or hides it. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 record RowContent(String number, int offset, int column, List<Run> runs) {
 
     /** For a row longer than this, only the visible part is laid out. */
-    private static final int LONG = 300;
+    private static final int MAX_FULL_LAYOUT_CHARS = 300;
 
     /** Text with a uniform style. */
     record Run(String text, Optional<String> styleClass) {}
@@ -37,7 +37,7 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
         int offset = rows.start(row);
         int end = rows.end(row);
         int column = 0;
-        if (end - offset > LONG) {
+        if (end - offset > MAX_FULL_LAYOUT_CHARS) {
             int first = Math.max(0, firstColumn - Columns.TAB) / Columns.TAB * Columns.TAB;
             int start = Columns.offsetAt(text, offset, end, first);
             column = Columns.between(text, offset, start);
@@ -84,7 +84,10 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
         return text.toString();
     }
 
-    /** Styles the symbols that replace control characters, to distinguish them from the same symbols in the text. */
+    /**
+     * Adds runs for the range. Symbols that replace control characters get their own style, to distinguish them from
+     * the same symbols in the text.
+     */
     private static void addWithSymbols(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
         int start = from;
         for (int at = from; at < to; at++) {

@@ -166,7 +166,7 @@ final class RowView extends Pane {
         if (texts.size() > reused) {
             texts.subList(reused, texts.size()).clear();
         }
-        // Add them in one call, because each change to the children takes linear time.
+        // Add the new nodes in one call, because each change to the children takes linear time.
         texts.addAll(
                 runs.stream().skip(reused).map(run -> applyRun(new Text(), run)).toList());
     }

@@ -111,7 +111,7 @@ final class Rows {
         return low;
     }
 
-    /** A single pass over the text. */
+    /** Computes the rows in a single pass over the text. */
     private static final class Scan {
         private final String text;
         private final int columns;

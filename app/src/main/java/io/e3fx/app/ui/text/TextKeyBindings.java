@@ -1,6 +1,7 @@
 package io.e3fx.app.ui.text;
 
-import java.util.Locale;
+import static io.e3fx.app.ui.Shortcuts.IS_MAC;
+
 import java.util.function.IntUnaryOperator;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -9,9 +10,6 @@ import javafx.scene.input.KeyEvent;
 
 /** Keyboard handling for a text view. Unhandled keys propagate to the window. Confined to the FX thread. */
 final class TextKeyBindings {
-
-    static final boolean IS_MAC =
-            System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("mac");
 
     private final TextView view;
     private final TextBuffer buffer;

@@ -14,7 +14,7 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class TimedPattern {
 
-    /** About as long as a user is willing to wait. Well-behaved expressions take milliseconds per megabyte. */
+    /** The time limit for matching one text. Well-behaved expressions take milliseconds per megabyte. */
     public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     public enum Case {

@@ -7,10 +7,10 @@ import java.util.Optional;
 /** The undo and redo stacks. Consecutive keystrokes of the same kind are coalesced into one change. */
 final class UndoHistory {
 
-    /** More changes than a user would undo one by one. */
+    /** The undo limit, which is more changes than a user would undo one by one. */
     static final int MAX_CHANGES = 10_000;
 
-    /** Enough to reformat a value of the maximum size a few times. Older changes are dropped. */
+    /** The size limit of the history, enough to reformat the largest value a few times. Older changes are dropped. */
     static final long MAX_CHARACTERS = 32_000_000;
 
     /** How a change was made. Only changes of the same kind are coalesced. */

@@ -15,7 +15,7 @@ import java.util.regex.PatternSyntaxException;
  */
 record TextSearch(String query, Case caseRule, Kind kind) {
 
-    /** More matches than a user would step through. The displayed count indicates when this limit is reached. */
+    /** The search stops after this many matches. The displayed count indicates when the limit is reached. */
     static final int MAX_MATCHES = 10_000;
 
     /** Replacing is aborted beyond this length, which is too large for a value. */

@@ -11,7 +11,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 /** The user's display preferences for values, shared by all panes. Confined to the FX thread. */
 public final class ValueChoices {
 
-    /** More keys than a user would set formats for by hand. Beyond this limit, the oldest entry is evicted. */
+    /** The maximum number of keys whose format is remembered. Beyond it, the oldest entry is evicted. */
     static final int MAX_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);

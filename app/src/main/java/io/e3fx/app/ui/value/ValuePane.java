@@ -16,7 +16,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** Shows a value as text, with format selection, validation and search. Encapsulates the underlying controls. */
+/** Shows a value as text, with format selection, validation and search. */
 public final class ValuePane extends BorderPane implements AutoCloseable {
 
     private final ValueViewModel model;

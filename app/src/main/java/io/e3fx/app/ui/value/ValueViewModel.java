@@ -162,7 +162,9 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Starts editing at the cursor. Shows an error in a decoded view, whose positions do not map to the value. */
+    /**
+     * Starts editing at the cursor. In a decoded view, whose positions do not map to the value, shows an error instead.
+     */
     void startTyping(Runnable edit) {
         Display display = state.get().display();
         Display editable = Display.of(state.get().facts().bytes(), true);

@@ -47,7 +47,7 @@ class ClusterAccountsIT {
             new Permission(new Keys.Prefix(Bytes.of("/app/")), Permission.Access.READ_WRITE);
     private static final Permission READING = new Permission(new Keys.Key(Bytes.of("/one")), Permission.Access.READ);
 
-    /** Creates a user who may write below one directory and read one key. */
+    /** Creates root, and a user who may write below one directory and read one key. */
     private static final List<AccountChange> SETUP = List.of(
             new AccountChange.AddUser(ROOT),
             new AccountChange.AddRole("editors"),
@@ -162,7 +162,7 @@ class ClusterAccountsIT {
         assertThat(accounts.read().role("r")).contains(new Role("r", List.of()));
     }
 
-    /** Replays the logged requests as copied commands, after the accounts have been reset. */
+    /** Deletes a role, then recreates it by running the logged requests as copied shell commands. */
     @ParameterizedTest
     @CsvSource({
         "OURS,V2,CURL",

@@ -19,7 +19,7 @@ public final class MemberComparisonDriver {
 
     private MemberComparisonDriver() {}
 
-    /** Returns the members that could be read. */
+    /** Returns the key as each member has it, omitting members that could not be read. */
     public static List<Column> compare(MemberReads reads, ObservedCluster cluster, TreePath key, Scheduler clock) {
         Queue<Runnable> work = new ArrayDeque<>();
         var model = new MemberComparisonViewModel(

@@ -62,7 +62,7 @@ class ObservationsTest {
     }
 
     @Test
-    void locallyUnreachableMembersDoNotImplyLostQuorum() {
+    void reportsNoQuorumLossWhileAMemberStillHasALeader() {
         poll(member("a", FOLLOWER, 9), member("b", DOWN, 0), member("c", DOWN, 0));
         now = now.plusSeconds(60);
 

@@ -20,7 +20,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void stoppedMemberOffersStartLogWipeAndRemoveCommands() {
+    void failedMemberOffersStartLogWipeAndRemoveCommands() {
         assertThat(MemberCommand.possible(
                         Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), ObservedState.DOWN, true))
                 .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);

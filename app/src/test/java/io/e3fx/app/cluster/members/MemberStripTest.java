@@ -83,7 +83,7 @@ class MemberStripTest {
         assertThat(shows(robot, "Down 1 min 15 s")).isTrue();
     }
 
-    /** JavaFX restyles a card whenever its style classes are modified, and members are polled twice a second. */
+    /** JavaFX restyles a node whenever its style classes are modified, which would happen on every poll. */
     @Test
     void doesNotRestyleUnchangedMembers(FxRobot robot) {
         AtomicInteger changes = new AtomicInteger();

@@ -66,7 +66,7 @@ class HistoryTest {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(200)));
-        // This poll was answered before the kill.
+        // The members responded to this poll before the kill.
         poll(250, 2, 1, LEADER, FOLLOWER);
         send(300, 1_800);
         poll(2_000, 2, 1, DOWN, FOLLOWER);

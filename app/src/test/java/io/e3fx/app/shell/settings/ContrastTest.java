@@ -16,7 +16,7 @@ import javafx.scene.paint.Color;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks every combination of text and background colour in the style sheets. */
+/** Checks the contrast of each text colour in the style sheets against the backgrounds on which it is used. */
 class ContrastTest {
 
     private static final double MIN_CONTRAST = 4.5;

@@ -104,7 +104,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void readsTheKeysOfFormat2(@TempDir Path recorded) throws Exception {
+    void readsBookmarkedAndWatchedKeysOfFormat2(@TempDir Path recorded) throws Exception {
         RecordedFiles.copy("format-2", recorded);
         assertThat(new SettingsFile(recorded)
                         .load()

@@ -47,7 +47,7 @@ class DifferenceTest {
     }
 
     @Test
-    void doesNotMarkWordsOfDissimilarLines() {
+    void doesNotMarkWordsOfDissimilarOrVeryLongLines() {
         assertThat(Marks.between("one line", "quite another thing")).isEqualTo(new Marks(List.of(), List.of()));
         String longer = "word ".repeat(1_000);
         assertThat(Marks.between(longer, longer + "x")).isEqualTo(new Marks(List.of(), List.of()));

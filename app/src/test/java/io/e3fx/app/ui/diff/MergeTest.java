@@ -68,7 +68,7 @@ class MergeTest {
     }
 
     @Test
-    void choosingOneSideKeepsAllItsLines() {
+    void draftSideOfEachConflictIsTakenFromTheDraft() {
         Random random = new Random(8);
         for (int round = 0; round < 300; round++) {
             String base = lines(random);
@@ -83,7 +83,7 @@ class MergeTest {
     }
 
     @Test
-    void comparesHugeValuesWithinTimeLimit() {
+    void mergesHugeValuesWithNoLinesInCommon() {
         StringBuilder one = new StringBuilder();
         StringBuilder two = new StringBuilder();
         for (int line = 0; line < 60_000; line++) {

@@ -116,7 +116,7 @@ class TextViewTest {
     }
 
     @Test
-    void mousePlacesCursorAndSelectsWordsAndLines(FxRobot robot) {
+    void clickAndDoubleClickMoveCursorToTheClickedLine(FxRobot robot) {
         show(robot, "one two\nthree");
         robot.moveTo(atRightEdge(8)).clickOn();
         assertThat(buffer.stateProperty().get().caret()).isEqualTo(7);

@@ -76,7 +76,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void showsSyntaxErrorAndJumpsToIt(FxRobot robot) {
+    void showsSyntaxErrorWithPositionAndJumpButton(FxRobot robot) {
         show(robot, "{\n  \"a\": ,\n}", false);
         assertThat(text(robot, ".problem-sentence")).contains("line 2, column");
         robot.clickOn("#value-problem");
@@ -123,7 +123,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void goesToLine(FxRobot robot) {
+    void goToLineMovesCursorToLineAndColumn(FxRobot robot) {
         show(robot, JSON, true);
         robot.interact(pane::goToLine);
         robot.write("3:3").push(KeyCode.ENTER);
@@ -142,7 +142,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void everyControlHasAccessibleName(FxRobot robot) {
+    void everyButtonHasAccessibleName(FxRobot robot) {
         show(robot, JSON, true);
         robot.interact(pane.finder()::replace);
         for (Node button : robot.lookup(".button, .toggle-button, .menu-button").queryAll()) {

@@ -106,7 +106,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void leavesInvalidValueUnchangedAndReportsError() {
+    void formattingInvalidValueLeavesItUnchangedAndReportsError() {
         model.show(TreePath.of("/a"), Bytes.of("{\"a\":}"));
         model.prettyPrint();
         settle();

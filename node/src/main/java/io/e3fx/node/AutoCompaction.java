@@ -28,7 +28,7 @@ final class AutoCompaction {
     /** The newest revision that is known to be too old. */
     private long oldRevision;
 
-    /** The current revision at a point in time. */
+    /** The revision that the store had at the time {@code nanos}. */
     private record Sample(long nanos, long revision) {}
 
     AutoCompaction(Retention retention) {

@@ -40,7 +40,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     }
 
     /**
-     * Bootstraps an initial member.
+     * Checks with the peers that an initial member is starting for the first time.
      *
      * @throws RemovedException if the member has been removed
      * @throws IOException if the member has already started with another data directory
@@ -58,7 +58,8 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkIsNew(info, id);
             }
-            // Also match by peer URL, because the flags do not yield the ID of a member that moved or joined later.
+            // Also match by peer URL, because the flags do not yield the ID of a member that joined later or changed
+            // its peer URLs.
             for (ClusterMember member : info.membership().members()) {
                 if (addresses(member.peerUrls()).equals(ownAddresses)) {
                     checkIsNew(info, member.id());

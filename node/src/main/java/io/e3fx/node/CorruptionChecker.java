@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the hash of this member's v3 keys with those of its peers, on a thread of its own. A peer that cannot compute the same
- * hash, for whatever reason, is skipped.
+ * Compares the hash of this member's v3 keys with those of its peers, on a thread of its own. A peer that cannot
+ * compute the same hash, for whatever reason, is skipped.
  */
 final class CorruptionChecker implements AutoCloseable {
     /** How long the initial check may delay a start. */
@@ -46,7 +46,6 @@ final class CorruptionChecker implements AutoCloseable {
     /** The newest compacted revision at which all members had the same hash. Confined to the checker's thread. */
     private long checkedCompactedRevision;
 
-    /** The other members. */
     interface Peers {
         /** Requests a peer's hash. The future completes or fails within a bounded time. */
         CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request);

@@ -43,14 +43,14 @@ final class LogSetup {
             System.setProperty(PROPERTY + "log.org.eclipse.jetty", level);
         }
         if (!logging.outputs().equals(List.of(LogOutput.Standard.ERROR))) {
-            // SimpleLogger can only write to a standard stream or truncate a file. A member does not otherwise use
-            // stdout.
+            // Redirect System.out, which a member does not otherwise use, and log to it. On its own, SimpleLogger can
+            // only write to one standard stream or overwrite one file.
             System.setOut(stream(logging.outputs()));
             System.setProperty(PROPERTY + "logFile", "System.out");
         }
     }
 
-    /** A stream whose lines go to all of the outputs. */
+    /** Returns a stream that writes to all of the outputs. */
     static PrintStream stream(List<LogOutput> outputs) throws IOException {
         var streams = new ArrayList<OutputStream>();
         for (LogOutput output : outputs) {

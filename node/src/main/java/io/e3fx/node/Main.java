@@ -149,7 +149,7 @@ public final class Main {
             Runtime.getRuntime().halt(FAILED);
         }
 
-        /** Exits on another thread, because the shutdown closes the calling component. */
+        /** Exits on a new thread, because the shutdown waits for the thread that calls this method. */
         @Override
         public void removed() {
             isRemoved = true;

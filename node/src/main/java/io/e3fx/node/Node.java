@@ -181,7 +181,7 @@ final class Node implements AutoCloseable {
                 Bcrypt.THREADS);
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
         V2Api v2 = new V2Api(
-                member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT, token::isPresentedBy);
+                member, consensus.memberChanges(), hub, v2Availability(config), V2Limits.DEFAULT, token::isPresentedBy);
         MetricsApi metrics = new MetricsApi(member, hub::watchers, feed::watchers);
         List<Api> apis =
                 List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
@@ -329,7 +329,7 @@ final class Node implements AutoCloseable {
                 heap);
     }
 
-    private static V2Api.Availability offer(NodeConfig config) {
+    private static V2Api.Availability v2Availability(NodeConfig config) {
         return switch (config.access().v2Api()) {
             case SERVED -> V2Api.Availability.SERVED;
             case OFF -> V2Api.Availability.OFF;
@@ -399,7 +399,10 @@ final class Node implements AutoCloseable {
                 .toList();
     }
 
-    /** Checks the ports up front, because the libraries report a port conflict verbosely or by exiting the process. */
+    /**
+     * Checks that the ports are free before any server starts, because the libraries report a port conflict verbosely
+     * or by exiting the process.
+     */
     private static void checkFree(List<InetSocketAddress> addresses) throws IOException {
         for (InetSocketAddress address : addresses) {
             try (ServerSocket probe = new ServerSocket()) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
 
-    /** The polling interval. Checking two files is cheap, so it is short enough for members to exit within seconds. */
+    /** The interval for polling the marker and lock files. It is short, because the check is cheap. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private OwnerWatch() {}

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes periodic proposals on a dedicated thread. The leader expires keys and sets the cluster version; every member
+ * Makes periodic proposals on a dedicated thread. The leader expires v2 keys and sets the cluster version; every member
  * publishes its name and client URLs once per start.
  */
 final class PeriodicProposals implements AutoCloseable {
@@ -149,7 +149,7 @@ final class PeriodicProposals implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             log.debug("closed during a tick", e);
         } catch (RuntimeException e) {
-            // The ticker must keep running, or nothing would ever expire.
+            // Only log the exception. If it propagated, the ticker would stop and nothing would expire.
             log.warn("periodic proposals failed", e);
         }
     }

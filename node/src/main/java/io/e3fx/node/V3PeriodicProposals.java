@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * drives the sweep that frees its memory on all members. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
-    /** The period after a write during which further writes are expected. */
+    /** How long after a write the store counts as growing, so that the quota is checked more often. */
     private static final Duration BURST = Duration.ofSeconds(1);
 
     private final Consensus consensus;
@@ -36,7 +36,7 @@ final class V3PeriodicProposals {
     /**
      * A member's storage quota.
      *
-     * @param bytes 0 for no limit
+     * @param bytes 0 if no quota is configured
      */
     record Quota(long member, long bytes) {}
 

@@ -76,7 +76,7 @@ class ClientFlagsTest {
     }
 
     @Test
-    void jsonWebTokenSurvivesARestartUntilUsersChange() throws Exception {
+    void jsonWebTokenSurvivesRestartButNotAuthChange() throws Exception {
         String flag = "--auth-token=jwt,sign-method=RS256,priv-key=" + TestTls.file("rsa.key");
         String token;
         try (StartedNode node = StartedNode.alone(folder, flag, "--bcrypt-cost=5")) {

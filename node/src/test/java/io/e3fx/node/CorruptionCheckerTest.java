@@ -57,7 +57,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void raisesNoAlarmIfPeerHashesAreNotComparable() {
+    void raisesNoAlarmIfPeerHashMatchesOrIsNotComparable() {
         for (State peer : List.of(state("1", "2"), state("1", "2", "3"), state("x"), compacted(state("1", "2")))) {
             setPeer(B, peer);
             checker.checkCurrentRevision();
@@ -182,11 +182,11 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
 
     @Override
     public void changed(Applied applied, Changes changes) {
-        // No notification is needed, because the tests read the state directly.
+        // Ignore the notification, because the tests read the state directly.
     }
 
     @Override
     public void replaced(Applied applied) {
-        // No notification is needed, because the tests read the state directly.
+        // Ignore the notification, because the tests read the state directly.
     }
 }

@@ -39,7 +39,7 @@ public final class InMemoryApis {
         hub = new WatchHub(WatchLimits.DEFAULT, start.v2().store());
     }
 
-    /** Must be notified of every state of the member's consensus. */
+    /** Returns the listener that the member's consensus must notify of every state change. */
     public StateListener listener() {
         return new StateListeners(hub, feed);
     }

@@ -39,7 +39,7 @@ class PeriodicProposalsTest {
     private static final MemberId SELF = ONE.members().getFirst().id();
     private static final Command.Publish PUBLICATION =
             new Command.Publish(SELF, "a", List.of(new MemberUrl("http://h:2")), new DataId(1), 1, NOW);
-    private static final Command<?> SETTLE = new Command.DecideClusterVersion("3.4.0", NOW);
+    private static final Command<?> SET_CLUSTER_VERSION = new Command.DecideClusterVersion("3.4.0", NOW);
 
     private final Cluster cluster = new Cluster();
     private volatile Instant now = NOW;
@@ -64,7 +64,7 @@ class PeriodicProposalsTest {
     @Test
     void leaderSetsClusterVersionOnce() {
         proposals.tick();
-        assertThat(cluster.proposed).containsExactly(SETTLE);
+        assertThat(cluster.proposed).containsExactly(SET_CLUSTER_VERSION);
         cluster.commit();
         proposals.tick();
         assertThat(cluster.proposed).isEmpty();
@@ -98,7 +98,7 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void onlyTheLeaderProposes() {
+    void onlyLeaderProposesClusterVersionAndExpiry() {
         for (Leadership.Role role : List.of(Leadership.Role.FOLLOWER, Leadership.Role.CANDIDATE)) {
             cluster.role = role;
             proposals.tick();
@@ -132,7 +132,7 @@ class PeriodicProposalsTest {
         proposals.tick();
         cluster.fail();
         proposals.tick();
-        assertThat(cluster.proposed).containsExactly(SETTLE);
+        assertThat(cluster.proposed).containsExactly(SET_CLUSTER_VERSION);
     }
 
     @Test
@@ -140,14 +140,14 @@ class PeriodicProposalsTest {
         cluster.faults.set(1);
         proposals.tick();
         proposals.tick();
-        assertThat(cluster.proposed).containsExactly(SETTLE);
+        assertThat(cluster.proposed).containsExactly(SET_CLUSTER_VERSION);
     }
 
     @Test
     void exceptionDoesNotStopTicker() throws Exception {
         cluster.faults.set(3);
         proposals.start();
-        assertThat(List.of(cluster.take(), cluster.take())).containsExactlyInAnyOrder(PUBLICATION, SETTLE);
+        assertThat(List.of(cluster.take(), cluster.take())).containsExactlyInAnyOrder(PUBLICATION, SET_CLUSTER_VERSION);
         assertThat(cluster.faults).hasValueLessThanOrEqualTo(0);
     }
 
@@ -171,7 +171,7 @@ class PeriodicProposalsTest {
                 .isEqualTo(PUBLICATION.clientUrls());
         // The ticker has one thread, so a repeated publication would arrive before the proposal expected below.
         cluster.role = Leadership.Role.LEADER;
-        assertThat(cluster.take()).isEqualTo(SETTLE);
+        assertThat(cluster.take()).isEqualTo(SET_CLUSTER_VERSION);
     }
 
     @Test
@@ -198,7 +198,7 @@ class PeriodicProposalsTest {
     }
 
     private void settled() {
-        cluster.apply(SETTLE);
+        cluster.apply(SET_CLUSTER_VERSION);
     }
 
     private static Command<?> expiring(String key, long ttlSeconds) {

@@ -51,7 +51,7 @@ final class SavedReadCountsTest {
     }
 
     @Test
-    void nothingIsWrittenWhenNothingWasRead() throws IOException {
+    void doesNotRewriteFileIfCountersAreUnchanged() throws IOException {
         SavedReadCounts reads = open();
         reads.stats().reads().missed(Depth.TREE);
         reads.save();
@@ -73,7 +73,7 @@ final class SavedReadCountsTest {
     }
 
     @Test
-    void toleratesUnwritableDirectory() {
+    void saveToleratesMissingDirectory() {
         SavedReadCounts reads = open(folder.resolve("missing").resolve("counters"));
         reads.stats().reads().found(Depth.NODE);
         reads.close();

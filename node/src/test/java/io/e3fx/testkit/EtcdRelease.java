@@ -54,7 +54,10 @@ public enum EtcdRelease {
         }
     }
 
-    /** etcd 3.7 serves keys-only ranges from its index, which does not store leases. */
+    /**
+     * Removes the leases from a keys-only response, because etcd 3.7 serves such a range from its index, which does not
+     * store leases.
+     */
     private static RangeResponse range(RangeRequest request, RangeResponse response) {
         RangeResponse.Builder changed = response.toBuilder();
         if (request.getKeysOnly() && request.getSortTarget() != RangeRequest.SortTarget.VALUE) {

@@ -158,7 +158,9 @@ public final class TestCluster {
         members.forEach(TestMember::start);
     }
 
-    /** A client that bypasses {@link #traffic}, and is root while v3 authentication is enabled. It need not be closed. */
+    /**
+     * A client that bypasses {@link #traffic}, and is root while v3 authentication is enabled. It need not be closed.
+     */
     public ClusterClient otherClient(ApiVersion api) {
         ClientOptions options = kit.unobservedOptions();
         return ClusterClients.open(api, endpoints(), api == ApiVersion.V3 ? options.withCredentials(ROOT) : options);
@@ -280,7 +282,10 @@ public final class TestCluster {
         }
     }
 
-    /** The last byte of UTF-8 is never 0xff, so it can be incremented. */
+    /**
+     * Returns the range of keys with this prefix. UTF-8 never contains 0xff, so incrementing the last byte cannot
+     * overflow.
+     */
     private static KeyRange prefix(String prefix) {
         byte[] end = prefix.getBytes(StandardCharsets.UTF_8);
         end[end.length - 1]++;

@@ -25,8 +25,8 @@ public final class TestKit implements AutoCloseable {
     private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
 
     /**
-     * Uses unassigned port numbers, so that a client that accidentally bypasses the simulated network reaches no real
-     * server.
+     * The next simulated port. The numbers are unassigned, so that a client that accidentally bypasses the simulated
+     * network reaches no real server.
      */
     private final AtomicInteger nextPort = new AtomicInteger(287);
 

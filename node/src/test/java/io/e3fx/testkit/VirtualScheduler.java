@@ -39,10 +39,10 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
 
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
-    /** A limit in real time, used only to detect a hang. */
+    /** How long, in real time, threads may stay busy before the test counts as hung. */
     private static final Duration MAX_BUSY = Duration.ofSeconds(60);
 
-    /** A limit in virtual time, longer than any retry loop. */
+    /** How long, in virtual time, {@link #call} waits for its work; longer than any retry loop. */
     private static final Duration MAX_CALL = Duration.ofHours(1);
 
     private static final long SCAN_PAUSE_NANOS = 50_000;
@@ -108,8 +108,8 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * On timeout, a timer interrupts the wait. No other interrupt can race with it, because timers fire only while all
-     * threads are idle.
+     * Runs a blocking wait, which a timer interrupts on timeout. No other interrupt can race with the timer's, because
+     * timers fire only while all threads are idle.
      */
     private <T> Optional<T> block(Duration timeout, TimedWait<T> wait) throws InterruptedException {
         Timer timer = add(timeout, Thread.currentThread()::interrupt);

@@ -2,7 +2,6 @@ package io.e3fx.node.cluster;
 
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.Optional;
 
 /**
  * A cluster ID: an unsigned 64-bit number, formatted as lower-case hex without leading zeros. It is derived from the
@@ -18,16 +17,6 @@ public record ClusterId(long value) implements Comparable<ClusterId> {
         var bytes = ByteBuffer.allocate(members.size() * Long.BYTES);
         members.stream().sorted().forEach(id -> bytes.putLong(id.value()));
         return new ClusterId(Identifiers.firstBytesOfSha1(bytes.array()));
-    }
-
-    /**
-     * Parses an ID.
-     *
-     * @param hex case-insensitive; leading zeros are allowed
-     * @return the ID, or empty if the text is not an unsigned 64-bit hex number
-     */
-    public static Optional<ClusterId> parse(String hex) {
-        return Identifiers.parse(hex).map(ClusterId::new);
     }
 
     /** {@return the ID as lower-case hex without leading zeros} */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name for a member added to a running cluster, empty until its first start
  * @param peerUrls sorted; at least one
  * @param clientUrls sorted; empty until the member publishes them
- * @param data the ID of the member's data directory; empty until the member is admitted
+ * @param data the ID of the member's data directory; empty until the cluster has registered it
  * @param capacityBytes the member's memory capacity for keys; 0 until published
  */
 public record ClusterMember(

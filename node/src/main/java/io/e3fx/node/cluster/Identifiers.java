@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Computes, formats and parses member IDs and cluster IDs. */
+/** Computes, formats and parses the IDs of members, clusters and data directories. */
 final class Identifiers {
     private Identifiers() {}
 

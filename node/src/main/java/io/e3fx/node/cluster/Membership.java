@@ -79,13 +79,6 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Finds a member by name. Names need not be unique; the match with the smallest ID is returned. */
-    public Optional<ClusterMember> memberNamed(String name) {
-        return byId.values().stream()
-                .filter(member -> member.name().equals(name))
-                .findFirst();
-    }
-
     /**
      * Adds an unstarted member. The checks run in the same order as in etcd.
      *
@@ -214,7 +207,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return Objects.hash(clusterId, byId, removed);
     }
 
-    /** The result of a change. */
+    /** The new membership, or the reason why the change was rejected. */
     public sealed interface Change {
         record Done(Membership next) implements Change {}
 
@@ -230,7 +223,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         ID_NOT_FOUND,
         /** Another member has one of the peer URLs. */
         PEER_URL_EXISTS,
-        /** The member has voted from another data directory. */
+        /** The member is registered with another data directory. */
         OTHER_DATA,
         /** No voter would be left. */
         LAST_MEMBER,

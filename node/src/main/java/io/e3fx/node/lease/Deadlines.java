@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Tracks lease deadlines. A lease gets its full TTL, or its checkpointed remaining TTL, when it is first seen and
- * whenever a log entry restarts it. Process pauses are not counted: no client can renew a lease while the machine
- * sleeps, but the clock keeps running on some systems. Thread-safe.
+ * whenever a log entry restarts it. A process pause counts for at most {@link #MAX_GAP}: no client can renew a lease
+ * while the machine sleeps, but the clock keeps running on some systems. Thread-safe.
  */
 final class Deadlines {
     /** The clock is read twice a second, so a gap longer than this means that the process was paused. */
@@ -110,8 +110,8 @@ final class Deadlines {
     }
 
     /**
-     * Returns checkpoints for a batch of leases whose remaining TTL is at least {@code interval} below the stored
-     * value.
+     * Returns checkpoints for a batch of leases whose remaining TTL is at least {@code interval} below their last
+     * checkpoint, or below their full TTL if they have no checkpoint.
      *
      * @param selected receives each lease's ID before that lease can be renewed again
      */

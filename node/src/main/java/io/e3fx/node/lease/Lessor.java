@@ -32,7 +32,7 @@ public final class Lessor implements LeaseTimes {
     private final InstantSource clock;
     private final Deadlines deadlines;
 
-    /** The term in which this member tracks TTLs as the leader; 0 if none. */
+    /** The latest term in which this member began to track TTLs as the leader; 0 if it never has. */
     private volatile long term;
 
     private volatile CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
@@ -40,8 +40,9 @@ public final class Lessor implements LeaseTimes {
 
     /**
      * Maps each lease that this member has checkpointed to the number of its checkpoint proposal, which may still be
-     * pending. Proposals are made under this map's lock to fix their order. A member's proposals are applied in order
-     * or not at all, so a checkpoint is never applied after the entry that clears it.
+     * pending. Proposals are made under this map's lock, so that they are submitted in the order of their numbers. A
+     * member's proposals are applied in order or not at all, so a checkpoint is never applied after the entry that
+     * clears it.
      */
     private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
 

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Administrative operations outside etcd's API. Thread-safe and non-blocking; callbacks on the returned futures must
- * not block either.
+ * Raft status, leadership transfers and snapshots on request. Thread-safe and non-blocking; callbacks on the returned
+ * futures must not block either.
  */
 public interface Administration {
     RaftDetails details();

@@ -28,7 +28,7 @@ public final class BatchCodec {
     private static final int ADMIT_MEMBER = 15;
     private static final int BARRIER = 16;
 
-    /** This and the following tags require {@link DataFormat#TWO}. */
+    /** The tags from here to {@link #PROMOTE_MEMBER} require {@link DataFormat#TWO}. */
     private static final int RAISE_FORMAT = 17;
 
     private static final int V3 = 18;
@@ -36,7 +36,7 @@ public final class BatchCodec {
     private static final int ADD_LEARNER = 20;
     private static final int PROMOTE_MEMBER = 21;
 
-    /** This and any following tags require {@link DataFormat#THREE}. */
+    /** This tag requires {@link DataFormat#THREE}. */
     private static final int ADD_LEARNER_WITH_LIMIT = 22;
 
     private BatchCodec() {}

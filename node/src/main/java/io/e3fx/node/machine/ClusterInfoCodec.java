@@ -25,7 +25,7 @@ public final class ClusterInfoCodec {
     /** The version that is written if there are no learners, for compatibility with older releases. */
     private static final int WITHOUT_LEARNERS = 2;
 
-    /** The oldest version, which also lacks the data directory IDs from handshakes. */
+    /** The oldest version, which has neither learners nor the data directory IDs from handshakes. */
     private static final int WITHOUT_DATA_IDS = 1;
 
     private ClusterInfoCodec() {}

@@ -92,7 +92,9 @@ public sealed interface Command<R> {
      */
     record Barrier(Instant acceptedAt) implements Command<NoResult> {}
 
-    /** Publishes a member's name, client URLs and data directory ID. Each member proposes this on startup. */
+    /**
+     * Publishes a member's name, client URLs, data directory ID and key capacity. Each member proposes this on startup.
+     */
     record Publish(
             MemberId member,
             String name,
@@ -114,7 +116,7 @@ public sealed interface Command<R> {
 
     /** A membership change; see {@link MembershipChanges}. */
     sealed interface MemberChange extends Command<Optional<Membership.Problem>> {
-        /** The member that is added, moved, promoted or removed. */
+        /** The member that is added, promoted or removed, or whose peer URLs change. */
         MemberId member();
     }
 
@@ -146,13 +148,13 @@ public sealed interface Command<R> {
             }
         }
 
-        /** Uses a limit of one learner. */
+        /** Creates the command with {@code maxLearners} set to 1. */
         public AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) {
             this(member, peerUrls, 1, acceptedAt);
         }
     }
 
-    /** Promotes a learner to a voter. Requires data format 2. */
+    /** Promotes a learner to a voter. Requires {@link DataFormat#TWO}. */
     record PromoteMember(MemberId member, Instant acceptedAt) implements MemberChange {}
 
     /** Removes a member permanently. */

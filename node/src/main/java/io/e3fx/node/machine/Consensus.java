@@ -18,8 +18,8 @@ public interface Consensus {
     <R> CompletableFuture<Committed<R>> propose(Command<R> command);
 
     /**
-     * Completes with a state that includes every write acknowledged by any member before this call. The two failure
-     * types are equivalent for reads.
+     * Completes with a state that includes every write acknowledged by any member before this call. A failed read is
+     * always safe to retry, whatever the exception.
      */
     CompletableFuture<Applied> readBarrier();
 

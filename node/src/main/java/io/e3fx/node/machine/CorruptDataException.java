@@ -1,8 +1,8 @@
 package io.e3fx.node.machine;
 
 /**
- * Signals corrupt data or an unsupported format version. The process must exit: a stopped member is safer than one that
- * diverges.
+ * Signals corrupt data or an unsupported format version. If the data is from the log or a snapshot, the process must
+ * exit: a stopped member is safer than one that diverges.
  */
 public final class CorruptDataException extends RuntimeException {
     private static final long serialVersionUID = 1L;

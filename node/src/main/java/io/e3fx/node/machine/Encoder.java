@@ -62,7 +62,7 @@ final class Encoder {
         }
     }
 
-    /** Copies {@code length} bytes, starting at {@code from}. */
+    /** A byte string that can be copied in chunks. */
     private interface Source {
         void copyTo(int from, byte[] target, int offset, int length);
     }

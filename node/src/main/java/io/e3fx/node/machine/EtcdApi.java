@@ -55,7 +55,7 @@ public enum EtcdApi {
         };
     }
 
-    /** {@code v2} or {@code v3}. */
+    /** Returns the name for messages: {@code v2} or {@code v3}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

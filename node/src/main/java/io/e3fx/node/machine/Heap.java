@@ -9,8 +9,8 @@ package io.e3fx.node.machine;
  */
 public record Heap(long bytes) {
     /**
-     * Keys get a larger share of the part of the heap above this size, because the needs of the program and of
-     * in-flight requests hardly grow with the heap.
+     * Heap beyond this size goes to the keys at a higher rate (see {@link #keyCapacityBytes}), because the needs of the
+     * program and of in-flight requests hardly grow with the heap.
      */
     private static final long SMALL_BYTES = 384L << 20;
 

@@ -13,9 +13,9 @@ import io.e3fx.node.v2.V2Store;
 import java.util.Optional;
 
 /**
- * The combined size limit for v2 and v3 keys, users and roles: the capacity of the member with the smallest heap.
- * Capacities are replicated, so all members reject the same writes, and no member runs out of memory on a write that
- * another accepted (docs/administration.md).
+ * The combined size limit for the v3 store and the v2 keys, users and roles: the capacity of the member with the
+ * smallest heap. Capacities are replicated, so all members reject the same writes, and no member runs out of memory on
+ * a write that another accepted (docs/administration.md).
  *
  * @param smallest the member that determines the limit; empty until a member has published its capacity
  */
@@ -23,10 +23,10 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     /** The limit until a member has published its capacity; fits in the smallest supported heap. */
     private static final long DEFAULT_BYTES = 16L << 20;
 
-    /** The event history is limited to an eighth of the key limit. */
+    /** The v2 event history is limited to an eighth of the key limit. */
     private static final int HISTORY_DIVISOR = 8;
 
-    /** The upper limit of the event history, which is enough for a thousand events of typical size. */
+    /** The maximum size of the v2 event history, which is enough for a thousand events of typical size. */
     private static final long MAX_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {
@@ -44,7 +44,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     /**
      * Rejects a change that would grow the keys beyond the limit.
      *
-     * @param otherBytes the size of the users, roles and v3 store
+     * @param otherBytes the size of the v3 store and the v2 users and roles
      */
     KeyChange checked(V2Store before, long otherBytes, KeyChange change) {
         return change instanceof KeyChange.Done(V2Store after, var _)

@@ -31,7 +31,7 @@ public record RaftDetails(Log log, Proposals proposals, long leaderChanges, List
      * Counts of the proposals made through this member.
      *
      * @param pending proposals awaiting a response
-     * @param failed proposals since startup that got no response from the cluster
+     * @param failed proposals since startup that failed or had an unknown outcome
      */
     public record Proposals(long pending, long failed) {}
 

@@ -37,7 +37,7 @@ public record State(
         V2 v2,
         V3Store v3,
         AuthStore v3Auth) {
-    /** The number of old changes freed per batch after a compaction, which takes a few milliseconds. */
+    /** The number of compacted changes that each batch frees. Freeing this many takes a few milliseconds. */
     private static final int SWEPT_CHANGES = 1000;
 
     /** The v2 keyspace, users and roles, and write counters. */
@@ -231,7 +231,7 @@ public record State(
     private Transition<Optional<Membership.Problem>> members(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {
-                // Batches from removed members are ignored, so they need no deduplication.
+                // Forget the last batch of each removed member. Its batches are ignored, so they need no deduplication.
                 TreePMap<MemberId, Mark> left = marks.minusAll(next.removed());
                 WriteCounts counts = v2.counts();
                 for (Action write : writes) {

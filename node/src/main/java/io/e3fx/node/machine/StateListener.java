@@ -44,6 +44,9 @@ public interface StateListener {
     /** A token issued to a user at time {@code at}. */
     record Login(V3AuthChange.Login command, Instant at) {}
 
-    /** Called when another member's snapshot has replaced the state. The intermediate events are not available. */
+    /**
+     * Called with the state at startup, and whenever the leader's snapshot has replaced the state. The intermediate
+     * events are not available.
+     */
     void replaced(Applied applied);
 }

@@ -103,7 +103,7 @@ final class V2AuthCodec {
             case DELETE_USER -> new V2AuthChange.DeleteUser(in.text());
             case CREATE_ROLE -> new V2AuthChange.CreateRole(in.text(), readPermissions(in));
             case UPDATE_ROLE ->
-                new V2AuthChange.UpdateRole(in.text(), readSomePermissions(in), readSomePermissions(in));
+                new V2AuthChange.UpdateRole(in.text(), readOptionalPermissions(in), readOptionalPermissions(in));
             case DELETE_ROLE -> new V2AuthChange.DeleteRole(in.text());
             case ENABLE -> new V2AuthChange.Enable();
             case DISABLE -> new V2AuthChange.Disable();
@@ -129,7 +129,7 @@ final class V2AuthCodec {
         }
     }
 
-    private static Optional<V2Permissions> readSomePermissions(Decoder in) throws IOException {
+    private static Optional<V2Permissions> readOptionalPermissions(Decoder in) throws IOException {
         return in.flag() ? Optional.of(readPermissions(in)) : Optional.empty();
     }
 

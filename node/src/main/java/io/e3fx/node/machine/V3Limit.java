@@ -35,7 +35,7 @@ record V3Limit(long bytes, long member) {
         return limit;
     }
 
-    /** Applies a request, or raises the NOSPACE alarm if the store would exceed the limit. */
+    /** Applies a request, or rejects it and raises the NOSPACE alarm if the store would exceed the limit. */
     <R extends V3Response> V3Store.Transition<R> apply(V3Store store, V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         long after = transition.next().bytes();

@@ -67,7 +67,7 @@ public final class PeerNetwork implements AutoCloseable {
         var _ = urls.putIfAbsent(member, List.of(url));
     }
 
-    /** Connects to a member; the caller closes the connection. */
+    /** Opens a link to a member. The caller must close the link. */
     public PeerLink link(MemberId member) {
         PeerLink link = PeerLink.open(
                 member.text(),
@@ -80,7 +80,7 @@ public final class PeerNetwork implements AutoCloseable {
         return link;
     }
 
-    /** Closes a connection that {@link #link} has made. */
+    /** Closes a link from {@link #link(MemberId)} and stops tracking it. */
     public void close(MemberId member, PeerLink link) {
         links.getOrDefault(member, Set.of()).remove(link);
         link.close();

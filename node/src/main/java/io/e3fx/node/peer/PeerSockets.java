@@ -24,14 +24,14 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Establishes peer connections. Either all or none use TLS, regardless of the peer URL schemes. Both sides then send
- * their protocol version, and the caller also sends its member ID. Thread-safe.
+ * Establishes peer connections. Either all connections use TLS or none does, regardless of the peer URL schemes. Once
+ * connected, both sides send their protocol version, and the caller also sends its member ID. Thread-safe.
  */
 final class PeerSockets {
     /** "e3fx" followed by the peer protocol version. */
     private static final long GREETING = 0x65336678_00000004L;
 
-    /** A busy member may need a second or two for the handshake. */
+    /** The timeout for connecting and for the handshake, for which a busy member may need a second or two. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final int BUFFER_BYTES = 1 << 18;
@@ -157,8 +157,8 @@ final class PeerSockets {
     }
 
     /**
-     * Returns the TLS context, which is rebuilt when a file changes. Old sessions are then not resumed, so a revoked
-     * certificate is detected.
+     * Returns the TLS context, which is rebuilt when one of the TLS files changes. Old sessions are then not resumed,
+     * so a revoked certificate is detected.
      */
     private SSLContext context(PeerTls peerTls) {
         TlsCredentials credentials = peerTls.credentials();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * costing as much as a loopback call. Thread-safe.
  */
 public final class Timeouts {
-    /** Runs on the JDK's timer thread, as the actions of {@code orTimeout} do. */
+    /** Runs a task after 10 ms on the JDK's timer thread, which {@code orTimeout} also uses. */
     private static final Executor NEXT_CHECK =
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
 

@@ -1,5 +1,5 @@
 /**
- * The transport for calls between members: one connection per direction, message framing, TLS and fault injection.
+ * The transport for calls between members: connections, message framing, TLS and fault injection.
  * Payloads are opaque to this package.
  */
 @NullMarked

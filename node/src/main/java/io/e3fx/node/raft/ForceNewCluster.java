@@ -50,12 +50,12 @@ public final class ForceNewCluster {
     private final Path pending;
 
     /**
-     * A marker file that is created by the rewrite and deleted by the next start without the flag. It prevents a flag
-     * left on the command line from removing members again.
+     * A marker file that is created by a start with {@code --force-new-cluster} and deleted by the next start without
+     * the flag. It prevents a flag left on the command line from removing members again.
      */
     private final Path done;
 
-    /** The data is not changed until {@link #run} is called. */
+    /** Locates the member's files. They are not changed until {@link #run} is called. */
     public ForceNewCluster(RaftSettings settings) {
         this.settings = settings;
         this.self = settings.self().member();
@@ -115,7 +115,7 @@ public final class ForceNewCluster {
         write(pending, new byte[0]);
         appliedIndex.reset();
         var _ = snapshots.write(singleMember);
-        // Deletes the log, which now ends before the snapshot.
+        // Run the recovery again to delete the log, which now ends before the snapshot.
         LogRecovery.run(storage, snapshots, group, self, log::debug);
         write(
                 ratisFolder.resolve("raft-meta.conf"),

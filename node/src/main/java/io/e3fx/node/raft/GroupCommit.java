@@ -77,7 +77,7 @@ final class GroupCommit implements AutoCloseable {
         worker.start();
     }
 
-    /** Never blocks; see {@link io.e3fx.node.machine.Consensus#propose}. */
+    /** Queues a command for the next batch without blocking; see {@link io.e3fx.node.machine.Consensus#propose}. */
     <R> CompletableFuture<Committed<R>> propose(Command<R> command) {
         Waiting<R> waiting = new Waiting<>(command, nanoTime.getAsLong() + requestTimeout.toNanos());
         lock.lock();
@@ -270,7 +270,7 @@ final class GroupCommit implements AutoCloseable {
         } catch (ExecutionException e) {
             maybeAccepted = !(e.getCause() instanceof NotCommittedException);
         } catch (RuntimeException e) {
-            // This thread must keep running, or all writes would stop.
+            // Only log the exception. If this thread died, all writes would stop.
             log.warn("cannot submit a batch", e);
         }
         try {

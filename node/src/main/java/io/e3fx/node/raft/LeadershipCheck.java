@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * term, no newer leader had acknowledged a write when the check began (Raft dissertation, section 6.4, using terms
  * instead of heartbeats).
  *
- * <p>The voters that formed the majority in the previous check are queried first. If they disagree or are slow, the
- * remaining voters are queried too. Thread-safe and non-blocking.
+ * <p>The voters that formed the majority in the previous check are queried first. If one of them reports a later term,
+ * fails or is slow, the remaining voters are queried too. Thread-safe and non-blocking.
  */
 final class LeadershipCheck {
     private final MemberId self;
@@ -26,7 +26,7 @@ final class LeadershipCheck {
     private final Peers peers;
     private volatile Set<MemberId> lastMajority = Set.of();
 
-    /** The other voters. Thread-safe. */
+    /** Queries the other voters. Thread-safe. */
     interface Peers {
         /** Asks a voter for its term. */
         CompletableFuture<Term> term(MemberId voter);

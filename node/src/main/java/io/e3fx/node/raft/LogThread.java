@@ -33,8 +33,8 @@ final class LogThread implements StateMachine.DataApi {
     }
 
     /**
-     * Whether {@link #interruptIfIdle} interrupted the thread. A write that raced with the interrupt fails, but nothing
-     * depends on it.
+     * Whether {@link #interruptIfIdle} interrupted the thread. A write that raced with the interrupt fails, but that is
+     * harmless because the member is stopping.
      */
     boolean isInterrupted() {
         return isInterrupted;

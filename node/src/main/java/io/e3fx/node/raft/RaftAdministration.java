@@ -133,8 +133,8 @@ final class RaftAdministration implements Administration {
     }
 
     /**
-     * Transfers leadership. Completes when this member is no longer the leader; the target has usually been elected by
-     * then. Fails with {@link NotPossibleException} if leadership is unchanged.
+     * Transfers leadership from this member to {@code member}. Completes when this member is no longer the leader; the
+     * target has usually been elected by then. Fails with {@link NotPossibleException} if leadership is unchanged.
      */
     CompletableFuture<Void> transferLeadership(MemberId member) {
         RaftServer.Division division = consensus.division();

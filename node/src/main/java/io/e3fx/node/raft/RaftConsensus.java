@@ -87,7 +87,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private final PeerLinks links;
     private final GroupCommit commits;
     private final QuorumReads reads;
-    private final KnownLeader leaderWatch;
+    private final KnownLeader knownLeader;
     private final InstantSource clock;
     private final RaftSettings.Timing timing;
     private final RaftAdministration administration;
@@ -120,8 +120,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Returns limits that also fit the existing log, which may have been written with a higher limit. Ratis cannot read
-     * an entry that exceeds its entry size limit.
+     * Returns limits that are large enough for new requests and for the existing log, which may have been written with
+     * a higher {@code --max-request-bytes}. Ratis cannot read an entry that exceeds its entry size limit.
      */
     private static RaftLimits limits(RaftSettings settings, int maxRequestBytes) throws IOException {
         int storedBytes = LogFiles.in(settings.storage().log()).maxFileBytes();
@@ -161,7 +161,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 settings.heap(),
                 listener,
                 new Events(measurements, initial.membership()));
-        this.leaderWatch = new KnownLeader(clock);
+        this.knownLeader = new KnownLeader(clock);
         this.administration = new RaftAdministration(
                 this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
         KnownMembers known = new KnownMembers(
@@ -256,7 +256,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         List<RaftPeer> first =
                 new ArrayList<>(peers.stream().map(RatisPeers::peer).toList());
         if (peers.stream().noneMatch(member -> member.id().equals(self))) {
-            // This member was removed, but its vote may still be needed to commit that configuration change.
+            // Include this member although it was removed: its vote may still be needed to commit the removal.
             first.add(RatisPeers.peer(
                     self, "localhost", settings.port().listen().getFirst().getPort()));
         }
@@ -333,7 +333,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             case FOLLOWER, LISTENER, UNRECOGNIZED -> Leadership.Role.FOLLOWER;
         };
         Optional<MemberId> leader = Optional.ofNullable(info.getLeaderId()).flatMap(RatisPeers::memberId);
-        return new Leadership(role, leader, leaderWatch.since(leader), info.getCurrentTerm());
+        return new Leadership(role, leader, knownLeader.since(leader), info.getCurrentTerm());
     }
 
     /**
@@ -445,7 +445,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
     /** How often this member has seen a new leader. */
     long leaderChanges() {
-        return leaderWatch.changes();
+        return knownLeader.changes();
     }
 
     /**
@@ -524,7 +524,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
         @Override
         public void leaderChanged(Optional<MemberId> leader) {
-            leaderWatch.update(leader);
+            knownLeader.update(leader);
         }
 
         @Override

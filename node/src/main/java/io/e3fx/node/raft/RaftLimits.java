@@ -5,7 +5,7 @@ import io.e3fx.node.raft.members.MembershipLimits;
 import java.time.Duration;
 
 /**
- * The limits of this package.
+ * The size limits and timeouts for batching and replication.
  *
  * @param batchCommands the maximum number of commands per entry; larger batches were no faster in benchmarks
  * @param batchBytes the maximum total size of an entry's commands; a single command may exceed it, up to the maximum
@@ -38,7 +38,7 @@ record RaftLimits(
      */
     private static final int SEGMENT_BYTES = 1 << 18;
 
-    /** The entry cache and the command queue each get a sixteenth of the heap. */
+    /** The entry cache and the command queue each get a sixteenth of the heap, within the bounds in {@link #of}. */
     private static final int HEAP_DIVISOR = 16;
 
     /** The entry size that a command of {@code commandBytes} needs, with its framing. */

@@ -51,7 +51,7 @@ public final class RatisMeters extends MetricRegistries {
         return listener == null ? new NoOpRegistry(info) : new SyncTimeRegistry(info, listener);
     }
 
-    /** Registries are not stored. */
+    /** Always returns empty, because registries are not stored. */
     @Override
     public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
         return Optional.empty();

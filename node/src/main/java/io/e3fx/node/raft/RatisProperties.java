@@ -34,9 +34,10 @@ final class RatisProperties {
         // Let a leader that lost its followers campaign again as soon as the others can (the default is 10 s): it may
         // be the only member with an up-to-date log.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.longestElection()));
-        // Otherwise Ratis closes a server after a minute's freeze, such as a laptop's sleep.
+        // Keep running after a long pause, such as a laptop's sleep. By default, Ratis closes a server that was paused
+        // for a minute.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));
-        // Batches are deduplicated by sequence number, so the retry cache is not needed.
+        // Batches are deduplicated by sequence number, so Ratis's retry cache is not needed and can expire quickly.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
     }
 
@@ -44,7 +45,8 @@ final class RatisProperties {
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.log().toFile()));
         // A metadata entry per commit costs a third of the throughput; LogSender sends the commit index instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // With this option enabled, a follower acknowledges entries that it never received (docs/ratis.md).
+        // Do not let Ratis combine appends: a follower would acknowledge entries that it never received
+        // (docs/ratis.md).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // An entry must fit in both the appender buffer and the write buffer.
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());
@@ -69,11 +71,11 @@ final class RatisProperties {
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Math.min(100, storage.snapshotEntries()));
         // The state machine takes its own snapshot on shutdown, if that is worthwhile.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-        // Followers that need purged entries get a snapshot. Otherwise the log would grow without bound while a member
-        // is down.
+        // Purge entries even if a follower lacks them, or the log would grow without bound while a member is down. That
+        // follower gets a snapshot instead.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.retainedEntries());
-        // Several snapshot chunks may be in flight at once, and the default size is 16 MB.
+        // Use small snapshot chunks (the default is 16 MB), because one chunk per follower may be in memory at once.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
     }
 

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries to the {@link State}. Ratis' one apply thread is the only writer; any thread may read {@link
- * #applied()}.
+ * Applies committed entries to the {@link State}. Ratis' one apply thread is the only writer; any thread may read
+ * {@link #applied()}.
  */
 final class ReplicatedState extends BaseStateMachine {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedState.class);
@@ -144,7 +144,7 @@ final class ReplicatedState extends BaseStateMachine {
         }
     }
 
-    /** Reads another member's snapshot, which has replaced ours. */
+    /** Loads the leader's snapshot, after Ratis has installed it in place of this member's snapshots. */
     @Override
     public void reinitialize() {
         try {
@@ -204,7 +204,7 @@ final class ReplicatedState extends BaseStateMachine {
             apply(batch, entry.getIndex(), entry.getTerm());
             schedule.applied(batch.commands().size(), data.size());
         } catch (InsufficientHeapException | RuntimeException e) {
-            // A stopped member is safer than one that diverges.
+            // Stop the member. If it skipped the entry, its state would diverge from the other members'.
             observer.failed("cannot apply Raft log entry " + entry.getIndex(), e);
             return CompletableFuture.failedFuture(e);
         }
@@ -293,7 +293,10 @@ final class ReplicatedState extends BaseStateMachine {
         return newest == null ? 0 : newest.getFiles().getFirst().getFileSize();
     }
 
-    /** See {@link Administration#takeSnapshot}. Ratis learns of the snapshot when it asks for the next one. */
+    /**
+     * Implements {@link Administration#takeSnapshot}. Ratis learns of the snapshot from its next call to
+     * {@link #takeSnapshot()}.
+     */
     CompletableFuture<Administration.Snapshot> snapshotNow() {
         CompletableFuture<Administration.Snapshot> result = new CompletableFuture<>();
         try {
@@ -310,7 +313,7 @@ final class ReplicatedState extends BaseStateMachine {
         return result;
     }
 
-    /** Runs on the snapshot writer thread. */
+    /** Writes a snapshot of the current state. Runs on the snapshot writer thread. */
     private Administration.Snapshot write() throws IOException {
         Applied snapshot = applied;
         long startNanos = System.nanoTime();

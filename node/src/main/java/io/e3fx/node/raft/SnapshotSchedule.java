@@ -10,8 +10,8 @@ final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;
 
     /**
-     * Log size also triggers a snapshot, because large values would fill the disk long before the change threshold is
-     * reached.
+     * The log growth at which a snapshot can be due before {@link #MIN_CHANGES} is reached. Without this threshold,
+     * large values could fill the disk first.
      */
     private static final long MIN_BYTES = 64L << 20;
 

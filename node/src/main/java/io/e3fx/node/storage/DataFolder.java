@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code peers}: the last known membership
  * <li>{@code left}: exists once the member has been removed
  * <li>{@code wal}: the log, unless {@code --wal-dir} is set; its {@code owner} file identifies the data directory
+ * <li>{@code applied-index}: the last applied entry, which is used to detect a truncated log
  * <li>{@code snap}: the snapshots
  * <li>{@code counters}: this member's read counters
  * <li>{@code admin-token}: grants admin access to the running member
@@ -156,7 +157,7 @@ public final class DataFolder implements AutoCloseable {
         AtomicFile.write(member.resolve(LEFT), "This member was removed from its cluster.\n");
     }
 
-    /** Undoes {@link #markRemoved}, for a member that has become a cluster of its own. */
+    /** Undoes {@link #markRemoved}, after {@code --force-new-cluster} has made this member the only member. */
     public void clearRemoved() throws IOException {
         Files.deleteIfExists(member.resolve(LEFT));
     }
@@ -210,12 +211,12 @@ public final class DataFolder implements AutoCloseable {
         }
         Identity identity = known.get();
         // A member that joined later may reuse an initial member's name, so ignore the ID derived from its flags.
-        boolean isSiblings = source.memberId()
+        boolean belongsToOtherMember = source.memberId()
                 .filter(_ -> identity.joined().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))
                 .filter(claimed -> identity.initialMembership().member(claimed).isPresent())
                 .isPresent();
-        if (!identity.name().equals(source.name()) || isSiblings) {
+        if (!identity.name().equals(source.name()) || belongsToOtherMember) {
             throw new IOException("data directory " + dataDir + " belongs to member " + identity.name() + " ("
                     + identity.memberId() + "), not to " + source.name() + "; give each member its own --data-dir");
         }

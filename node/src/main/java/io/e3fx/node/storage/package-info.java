@@ -1,6 +1,6 @@
 /**
- * A member's data directory: its lock, its identity and other durably written files. Depends only on the value types in
- * {@code cluster}.
+ * A member's data directory: its lock, its identity and other durably written files. Within this module, it depends
+ * only on the value types in {@code cluster}.
  */
 @NullMarked
 package io.e3fx.node.storage;

@@ -17,7 +17,7 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
     /** The users and roles of a new cluster. */
     public static final Auth UNTOUCHED = of(Phase.UNTOUCHED);
 
-    /** The auth status. */
+    /** Whether auth is enabled, and whether it has ever been modified. */
     public enum Phase {
         /**
          * Disabled and never modified. The first write consumes four extra indexes, because etcd creates its auth
@@ -34,7 +34,7 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
     }
 
     /**
-     * The result of a change.
+     * The users and roles after a change, and the change's outcome.
      *
      * @param indexesTaken the increase of the etcd index: one per write that etcd would make
      * @param outcome the response for the caller

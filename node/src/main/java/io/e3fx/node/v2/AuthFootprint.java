@@ -18,7 +18,7 @@ final class AuthFootprint {
     private static final long TEXT = 48;
 
     /** Bytes per character; non-Latin text needs two. */
-    private static final long LETTER = 2;
+    private static final long CHARACTER = 2;
 
     private AuthFootprint() {}
 
@@ -42,6 +42,6 @@ final class AuthFootprint {
     }
 
     private static long of(String text) {
-        return TEXT + LETTER * text.length();
+        return TEXT + CHARACTER * text.length();
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.node.v2;
 
-/** The nodes that a plain delete may remove. */
+/** What an unconditional delete may remove. Each constant also allows what the earlier constants allow. */
 public enum Deletion {
     FILE,
     EMPTY_DIRECTORY,

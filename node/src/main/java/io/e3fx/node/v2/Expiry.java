@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * The expiration time of a node.
  *
- * @param at the time from which the leader's next tick deletes the node; {@link Instant#MAX} for no expiry
+ * @param at the leader deletes the node on its first tick at or after this time; {@link Instant#MAX} for no expiry
  */
 public record Expiry(Instant at) {
     public static final Expiry NEVER = new Expiry(Instant.MAX);

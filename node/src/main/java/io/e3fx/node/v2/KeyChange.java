@@ -19,7 +19,7 @@ public sealed interface KeyChange {
      * @param removed the removed node, or an empty directory if nothing was removed
      */
     record Applied(V2Event event, TreeNode removed) {
-        /** True when {@code key} was below the removed directory. */
+        /** Whether {@code key} existed below the removed directory. */
         public boolean removedDescendant(KeyPath key) {
             KeyPath top = event.node().key();
             return event.isRemoval()

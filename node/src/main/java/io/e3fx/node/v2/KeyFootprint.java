@@ -12,7 +12,7 @@ final class KeyFootprint {
     /** Bytes per expiration: the timestamp and its index entry. */
     static final long DUE = 168;
 
-    /** The overhead per key segment of an {@link ExpiringKey} or {@link NodeImage}. */
+    /** The overhead in bytes per key segment of an {@link ExpiringKey} or {@link NodeImage}. */
     static final long NAME = 40;
 
     /** Bytes per {@link NodeImage}, excluding its key and value. */

@@ -16,8 +16,8 @@ final class Tree {
     private Tree() {}
 
     /**
-     * Finds the node at {@code path}. Error 104 names an ancestor that is a file; error 100 names the first missing
-     * segment.
+     * Finds the node at {@code path}. If there is none, the error names the ancestor that is a file (error 104) or the
+     * first missing segment (error 100).
      */
     static Lookup find(Directory root, KeyPath path, long etcdIndex) {
         TreeNode node = root;

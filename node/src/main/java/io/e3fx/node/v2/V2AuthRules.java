@@ -12,8 +12,8 @@ import java.util.TreeSet;
  */
 final class V2AuthRules {
     /**
-     * The keys that etcd creates before its first auth write: the auth, user and role directories, and the enabled
-     * flag.
+     * The number of keys that etcd creates before its first auth write: the auth, user and role directories, and the
+     * enabled flag.
      */
     private static final int INITIAL_WRITES = 4;
 

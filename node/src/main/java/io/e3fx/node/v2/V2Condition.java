@@ -20,8 +20,8 @@ public record V2Condition(Optional<Bytes> prevValue, long prevIndex) {
     }
 
     /**
-     * Returns the cause for error 101. It lists only the failed comparisons (cas-both and related cases), with the
-     * values verbatim (recorded case cas-special-cause).
+     * Returns the {@code cause} field of the "Compare failed" error (101). It lists only the failed comparisons
+     * (recorded case cas-both), with the values verbatim (recorded case cas-special-cause).
      */
     Bytes differenceFrom(TreeNode.File file) {
         List<Bytes> parts = new ArrayList<>();

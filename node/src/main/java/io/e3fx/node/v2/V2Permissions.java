@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * one key (v2 API, auth_api.md). Immutable.
  */
 public record V2Permissions(TextList read, TextList write) {
-    /** The permissions of a role that was made without any. */
+    /** The value for a role that was created without permissions. */
     public static final V2Permissions ABSENT = new V2Permissions(TextList.ABSENT, TextList.ABSENT);
 
     /** Matches all keys except the empty path (the root without a slash). */
@@ -35,7 +35,9 @@ public record V2Permissions(TextList read, TextList write) {
         return patterns.texts().stream().anyMatch(pattern -> covers(octets(pattern), access));
     }
 
-    /** An empty pattern matches no key (etcd drops the connection in this case). */
+    /**
+     * Whether the pattern covers the access. An empty pattern matches no key (etcd drops the connection in this case).
+     */
     private static boolean covers(String pattern, AccessRequest access) {
         if (pattern.endsWith("*")) {
             return access.path().startsWith(pattern.substring(0, pattern.length() - 1));

@@ -25,7 +25,10 @@ public record V2Role(String name, V2Permissions permissions) {
         return name.equals(ROOT.name);
     }
 
-    /** The root role allows everything, including the empty path, which its patterns do not match. */
+    /**
+     * Whether this role allows the access. The root role allows everything, including the empty path, which its
+     * patterns do not match.
+     */
     boolean allows(AccessRequest access) {
         return isRoot() || permissions.allow(access);
     }

@@ -46,8 +46,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * The bytes that the keys take in memory: names, values and a constant for each node and each expiration. The history
-     * does not count, so the space of deleted keys is free at once.
+     * Returns the memory used by the keys: names, values and a fixed overhead for each node and each expiration. The
+     * history does not count, so deleting a key frees its space immediately.
      */
     public long bytes() {
         return root.bytes() + expirations.bytes();
@@ -67,7 +67,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return Tree.find(root, path, etcdIndex());
     }
 
-    /** The nodes that expire, the soonest first. */
+    /** Returns the keys that have a TTL, earliest expiration first. */
     public SortedSet<ExpiringKey> due() {
         return expirations.due();
     }
@@ -164,7 +164,10 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         });
     }
 
-    /** Deletes a file if {@code condition} holds. Directories are rejected; the error for the root has no cause. */
+    /**
+     * Deletes a file if {@code condition} holds. Directories are rejected; for the root, the error's {@code cause}
+     * field is empty.
+     */
     public KeyChange compareAndDelete(KeyPath path, V2Condition condition, Instant now) {
         StoreError rootError = new StoreError(V2ErrorCode.NOT_A_FILE, Bytes.EMPTY, etcdIndex());
         return ifHolds(

@@ -9,8 +9,8 @@ import org.pcollections.TreePMap;
 /**
  * The v3 users, roles and permissions. Immutable.
  *
- * @param revision the auth revision, which starts at 1, increases with each change, and is unrelated to the key
- *     revision
+ * @param revision the auth revision, which starts at 1, increases with each change except enabling auth, and is
+ *     unrelated to the key revision
  * @param users by name
  * @param roles by name
  */

@@ -3,8 +3,8 @@ package io.e3fx.node.v3;
 import java.util.List;
 
 /**
- * A transaction condition, which must hold for every key in a range. An empty range compares as a single key with no
- * value and all numeric fields 0.
+ * A transaction condition, which must hold for every key in a range. A range that contains no keys compares as a single
+ * key with no value and all numeric fields 0.
  *
  * @param result the comparison operator
  * @param target the compared field and the value to compare it with
@@ -23,7 +23,7 @@ public record Compare(KeyRange keys, Result result, Target target) {
         UNKNOWN
     }
 
-    /** etcd's targets, each with the number or value to compare with. */
+    /** The field of a key to compare, and the number or value to compare it with. */
     public sealed interface Target {}
 
     /** The number of puts since the key was created. */

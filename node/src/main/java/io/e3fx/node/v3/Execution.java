@@ -83,7 +83,7 @@ final class Execution {
         Optional<KeyValue> prev = keyspace.get(put.key());
         long revision = before.revision() + 1;
         KeyValue next = new KeyValue(
-                // All versions share one key instance.
+                // Reuse the stored key, so that all versions share one instance.
                 prev.map(KeyValue::key).orElse(put.key()),
                 put.options().contains(Option.IGNORE_VALUE) ? prev.orElseThrow().value() : put.value(),
                 prev.map(KeyValue::createRevision).orElse(revision),

@@ -17,10 +17,9 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
 
     private static final ByteString ZERO = ByteString.of("\0");
 
-    /** All keys. */
     public static final KeyRange ALL = new KeyRange(ByteString.EMPTY, ZERO);
 
-    /** One key. */
+    /** Returns the range that contains only {@code key}. */
     public static KeyRange of(ByteString key) {
         return new KeyRange(key, ByteString.EMPTY);
     }

@@ -26,7 +26,8 @@ public record KeyValue(
     }
 
     /**
-     * Returns an upper bound on the memory used. Each version is charged for its key, although they usually share it.
+     * Returns an upper bound on the memory used. Each version is charged for its key, although the versions of a key
+     * usually share one instance.
      */
     public long bytes() {
         return OWN_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);

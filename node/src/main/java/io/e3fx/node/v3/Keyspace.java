@@ -228,7 +228,7 @@ public record Keyspace(
         return next;
     }
 
-    /** Changes at the compacted revision stay in the log, because a watch can start there. */
+    /** Sweeps one change. Changes at the compacted revision stay in the log, because a watch can start there. */
     private Keyspace sweptOnce() {
         KeyValue change = log.get(sweptChanges);
         boolean isOld = change.modRevision() < compactedRevision;

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * search take logarithmic time, and {@link #subList} returns a view. Equality depends only on the elements, not on the
  * tree's shape.
  *
- * <p>Underfull nodes are removed when empty rather than merged, because deletions are mostly contiguous.
+ * <p>Underfull nodes are not merged, only removed once they are empty, because deletions are mostly contiguous.
  *
  * @param <E> the element type
  */

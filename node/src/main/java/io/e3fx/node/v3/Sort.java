@@ -18,8 +18,8 @@ public record Sort(Target target, Order order) {
     }
 
     /**
-     * etcd's sort orders. Without an order, only the pairs within the limit are sorted (recorded case
-     * range-sort-target-alone-limit).
+     * etcd's sort orders. With {@code NONE} and no revision filter, only the first {@code limit + 1} key-values are
+     * sorted (recorded case range-sort-target-alone-limit).
      */
     public enum Order {
         NONE,

@@ -100,7 +100,7 @@ final class V3AuthRules {
                 : ofRole(auth, name, _ -> done(auth.withoutRole(name)));
     }
 
-    /** The proposing member has verified the password; this checks that it has not changed since. */
+    /** Checks that the user's password has not changed since the proposing member verified it. */
     private static Transition login(AuthStore auth, String name, V3PasswordHash password) {
         if (!auth.isEnabled()) {
             return rejected(auth, V3Rejection.AUTH_NOT_ENABLED);

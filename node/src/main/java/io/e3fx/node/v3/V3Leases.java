@@ -65,8 +65,8 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     }
 
     /**
-     * Records a checkpoint. A checkpoint from an earlier run is ignored, because a later leader may have renewed the
-     * lease.
+     * Records a checkpoint. A non-zero checkpoint from an earlier {@link Run} is ignored, because a later leader may
+     * have renewed the lease.
      */
     V3Leases with(Checkpoint checkpoint) {
         V3Lease lease = byId.get(checkpoint.run().lease());

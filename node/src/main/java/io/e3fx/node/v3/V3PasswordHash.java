@@ -3,7 +3,7 @@ package io.e3fx.node.v3;
 import java.util.regex.Pattern;
 
 /**
- * A bcrypt password hash. Each has its own salt, so no two are equal. Immutable.
+ * A bcrypt password hash. It is salted, so hashing a password twice gives different hashes. Immutable.
  *
  * @param text 60 characters: a prefix such as {@code $2a$10$}, 22 of salt and 31 of hash
  */

@@ -76,13 +76,11 @@ class IdentifiersTest {
     })
     void hexIsReadInEitherCaseAndWithLeadingZeros(String hex, String text) {
         assertThat(MemberId.parse(hex)).map(MemberId::text).contains(text);
-        assertThat(ClusterId.parse(hex)).map(ClusterId::text).contains(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "+1", "-1", "0x1", "1 ", "1_0", "10000000000000000", "٣"})
     void rejectsInvalidHex(String text) {
         assertThat(MemberId.parse(text)).isEmpty();
-        assertThat(ClusterId.parse(text)).isEmpty();
     }
 }

@@ -70,11 +70,9 @@ class MembershipTest {
     }
 
     @Test
-    void membersAreFoundByIdAndByName() {
+    void findsMemberById() {
         assertThat(three.member(ETCD2)).map(ClusterMember::name).contains("etcd2");
-        assertThat(three.memberNamed("etcd3")).map(ClusterMember::id).contains(ETCD3);
         assertThat(three.member(new MemberId(1))).isEmpty();
-        assertThat(three.memberNamed("etcd4")).isEmpty();
     }
 
     @Test

@@ -125,7 +125,7 @@ class DeadlinesTest {
         for (int key = 0; key < Deadlines.MAX_BATCH_KEYS; key++) {
             apply(put(key, 1));
         }
-        assertThat(expired()).contains(1L).hasSizeLessThanOrEqualTo(3);
+        assertThat(expired()).containsExactly(1L);
     }
 
     private static V3Request.Put put(int key, long lease) {

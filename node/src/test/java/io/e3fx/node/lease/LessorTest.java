@@ -238,12 +238,12 @@ class LessorTest {
     private static final class NoOpListener implements StateListener {
         @Override
         public void changed(Applied applied, Changes changes) {
-            // No notification is needed, because the tests read the state directly.
+            // Ignore the notification, because the tests read the state directly.
         }
 
         @Override
         public void replaced(Applied applied) {
-            // No notification is needed, because the tests read the state directly.
+            // Ignore the notification, because the tests read the state directly.
         }
     }
 }

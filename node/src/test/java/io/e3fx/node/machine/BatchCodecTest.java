@@ -86,7 +86,7 @@ class BatchCodecTest {
         assertRoundTrips(new Batch(ORIGIN, 1, List.of(set("/d".repeat(5000), "v".repeat(1 << 20)))));
     }
 
-    /** These bytes must never change, because logs written by older releases must stay readable. */
+    /** The encoding must never change, because logs written by older releases must stay readable. */
     @Test
     void encodingIsStable() {
         byte[] settled = HexFormat.of().parseHex(ALL_COMMANDS.replace("\n", ""));
@@ -154,7 +154,8 @@ class BatchCodecTest {
 
     @ParameterizedTest
     @CsvSource({
-        // version, member, incarnation, sequence, count; then tag, seconds, nanoseconds and so on
+        // The bytes are: version, member, incarnation, sequence, command count, then the command's tag, seconds,
+        // nanoseconds and fields.
         "01 01 01 01 01 00 00 00, unknown command: 0",
         "01 01 01 01 01 7f 00 00, unknown command: 127",
         "01 01 01 01 01 ff 00 00, unknown command: 255",

@@ -59,7 +59,7 @@ class ClusterInfoCodecTest {
     @Test
     void rejectsUnsupportedVersion() {
         byte[] other = ClusterInfoCodec.encode(sample());
-        other[0]++;
+        other[0] = 4;
         assertRejected(other);
     }
 

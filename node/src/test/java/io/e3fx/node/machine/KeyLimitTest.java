@@ -60,7 +60,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void smallestMemberSetsTheLimitForAll() {
+    void memberWithLeastCapacitySetsLimitForAll() {
         State state = with(1 << 20, State.initial(THREE));
         assertThat(state.apply(set("/a", VALUE)).outcome()).isInstanceOf(KeyOutcome.Done.class);
 
@@ -136,11 +136,12 @@ class KeyLimitTest {
                 next.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
 
         assertThat(decided.clusterVersion()).contains("3.4.0");
-        assertThat(decided.membership().memberNamed("m2")).isPresent();
+        assertThat(decided.membership().members())
+                .anyMatch(member -> member.name().equals("m2"));
     }
 
     @Test
-    void rejectsTtlThatWouldExceedLimit() {
+    void fullKeyspaceRejectsAddingTtlToKey() {
         Command<?> expiring =
                 new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
 

@@ -115,7 +115,7 @@ class StateTest {
     }
 
     @Test
-    void ignoresPublicationByNonMember() {
+    void rejectsPublicationByNonMember() {
         State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(publish(new MemberId(1), "x", "h:1"));

@@ -92,7 +92,7 @@ class V3LimitTest {
     }
 
     @Test
-    void readsSnapshotOnlyIfBothStoresFit() throws Exception {
+    void readsSnapshotOnlyIfV3StoreFitsInHeap() throws Exception {
         State state = done(withCapacity(1L << 40), put("a", 100 << 20));
         State raised = state.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
         byte[] snapshot = snapshot(raised);

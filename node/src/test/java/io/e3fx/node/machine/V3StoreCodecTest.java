@@ -60,7 +60,7 @@ class V3StoreCodecTest {
         assertThat(read(written(V3Store.EMPTY))).isEqualTo(V3Store.EMPTY);
     }
 
-    /** A restored store's tree has a different shape from one built incrementally. */
+    /** The encoding must not depend on the shape of the B+ trees, which changes when a store is restored. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void repeatedlyRestoredStoreStaysByteIdentical(long seed) throws IOException {

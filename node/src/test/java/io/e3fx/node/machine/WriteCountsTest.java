@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each expectation was read from etcd 3.4.23 with the same request. */
+/** The expected counts are those that etcd 3.4.23 reported after the same requests. */
 class WriteCountsTest {
     private static final KeyPath ROOT = KeyPath.ROOT;
     private static final KeyPath FILE = KeyPath.of("/file");

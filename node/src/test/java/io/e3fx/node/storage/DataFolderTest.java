@@ -55,7 +55,7 @@ class DataFolderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"snap/db", "wal/0000000000000002-0000000000000007.wal"})
-    void recognizesEtcdDataDirectory(String file) throws Exception {
+    void rejectsEtcdDataDirectoryAndSuggestsRemedy(String file) throws Exception {
         Files.createDirectories(member(file).getParent());
         Files.createFile(member(file));
 
@@ -311,7 +311,7 @@ class DataFolderTest {
     }
 
     @Test
-    void rejectsChangedWalDirectory() throws Exception {
+    void acceptsOnlyWalDirectoryThatHoldsMembersOwnLog() throws Exception {
         Path fast = temporary.resolve("fast");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
         assertRejected(new Flags("a", "t", PAIR), "the log of member " + A + ", which records its votes, is missing");

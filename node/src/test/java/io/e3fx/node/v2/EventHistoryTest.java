@@ -74,7 +74,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void largeEventsEvictOlderEvents() {
+    void evictsOldestEventsAboveSizeLimit() {
         writes(10);
         long bytes = history().bytes();
 

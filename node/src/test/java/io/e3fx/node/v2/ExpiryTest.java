@@ -58,7 +58,7 @@ class ExpiryTest {
     }
 
     @Test
-    void reportsFullTtlAfterOneNanosecond() {
+    void roundsRemainingTtlUpAtNanosecondPrecision() {
         assertThat(Expiry.after(1, NOW).ttlSecondsAt(NOW.plusNanos(1))).isEqualTo(1);
         assertThat(Expiry.after(1, NOW).ttlSecondsAt(NOW.minusNanos(1))).isEqualTo(2);
     }

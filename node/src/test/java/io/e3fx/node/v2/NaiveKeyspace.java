@@ -63,7 +63,7 @@ final class NaiveKeyspace {
         return contents;
     }
 
-    /** How many keys have a value. */
+    /** Returns the number of nodes that are not directories. */
     long files() {
         return entries.values().stream()
                 .filter(entry -> entry.value.isPresent())

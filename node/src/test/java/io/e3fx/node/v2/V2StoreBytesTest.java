@@ -33,7 +33,7 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void newValueReplacesOldSize() {
+    void overwrittenValueNoLongerCounts() {
         keys.set("/a", "12345");
         keys.set("/a", "1");
 

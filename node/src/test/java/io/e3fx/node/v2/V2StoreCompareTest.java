@@ -86,7 +86,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void comparesWithEmptyValue() {
+    void emptyPrevValueDoesNotMatchNonEmptyValue() {
         assertThat(failureOf(hasValue(""))).isEqualTo("[ != 1]");
     }
 

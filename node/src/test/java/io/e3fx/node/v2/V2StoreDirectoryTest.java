@@ -188,7 +188,7 @@ class V2StoreDirectoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void directoryBelowFileDoesNotExist(Deletion deletion) {
+    void rejectsSetAndDeleteOfDirectoryBelowFileWithError104(Deletion deletion) {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/f/d"), FOLDER, NEVER, NOW)))

@@ -144,7 +144,7 @@ class V2StoreModelTest {
         };
     }
 
-    /** Rarely picks a recursive delete, so that the tree can grow. */
+    /** Picks a random kind of delete. Recursive deletes are rare, so that the tree can grow. */
     private Deletion randomDeletion() {
         return switch (random.nextInt(12)) {
             case 0 -> Deletion.RECURSIVE;
@@ -157,7 +157,7 @@ class V2StoreModelTest {
         return random.nextInt(4) == 0 ? Expiry.after(random.nextInt(300), now) : Expiry.NEVER;
     }
 
-    /** Often uses the actual value or index, so that some conditions hold. */
+    /** Returns a random condition. It often uses the key's actual value or index, so that some conditions hold. */
     private V2Condition randomCondition(KeyPath key) {
         Optional<Bytes> value = random.nextBoolean() ? Optional.of(Bytes.of(oneOf(VALUES))) : Optional.empty();
         long index = random.nextInt(3) == 0 ? random.nextInt((int) store.etcdIndex() + 2) : 0;

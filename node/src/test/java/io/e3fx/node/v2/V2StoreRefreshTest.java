@@ -63,7 +63,7 @@ class V2StoreRefreshTest {
                 .isEqualTo(error(NOT_A_FILE, "/d", 1));
     }
 
-    /** Matches etcd 3.4 when {@code dir=true} is also set. */
+    /** Matches etcd 3.4's behaviour for a set with both {@code refresh=true} and {@code dir=true}. */
     @Test
     void refreshAsDirectoryRequiresExistingFileAndReplacesIt() {
         assertThat(keys.rejects(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))

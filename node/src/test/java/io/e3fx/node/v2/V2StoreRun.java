@@ -83,7 +83,7 @@ final class V2StoreRun {
         return contents(store, NOW).get(key(key));
     }
 
-    /** The keys of all nodes but the root, in their order. */
+    /** Returns the sorted keys of all nodes except the root. */
     List<String> keys() {
         return contents(store, NOW).keySet().stream()
                 .map(KeyPath::toString)

@@ -62,7 +62,7 @@ class AuthStoreTest {
     }
 
     @Test
-    void rejectsChangesToMissingEntries() {
+    void rejectsChangesToMissingUsersRolesAndGrants() {
         run.done(addUser("u"), new AddRole("r"));
 
         assertThat(run.rejected(new DeleteUser("x"))).isEqualTo(V3Rejection.USER_NOT_FOUND);
@@ -110,7 +110,7 @@ class AuthStoreTest {
     }
 
     @Test
-    void onlyRootChangesUsersWhileAuthIsEnabled() {
+    void onlyRootMayAddRoleWhileAuthIsEnabled() {
         run.enabled().done(addUser("u"));
 
         assertThat(run.rejected(new AddRole("r"), run.caller("u"))).isEqualTo(V3Rejection.PERMISSION_DENIED);

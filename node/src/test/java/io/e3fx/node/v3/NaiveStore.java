@@ -49,7 +49,7 @@ final class NaiveStore {
         return events;
     }
 
-    /** The keys of each lease, in their order. */
+    /** Returns the sorted keys of each lease, by lease ID. */
     NavigableMap<Long, List<ByteString>> leases() {
         NavigableMap<Long, List<ByteString>> keys = new TreeMap<>();
         leases.forEach((id, ttl) -> keys.put(id, new ArrayList<>()));
@@ -254,7 +254,7 @@ final class NaiveStore {
         return txn.compare().stream().allMatch(compare -> holds(compare, pairs));
     }
 
-    /** Supports only equality tests on versions and values. */
+    /** Evaluates a comparison. Supports only equality tests on versions and values. */
     private static boolean holds(Compare compare, NavigableMap<ByteString, KeyValue> pairs) {
         List<KeyValue> compared = pairs.values().stream()
                 .filter(kv -> compare.keys().contains(kv.key()))

@@ -131,7 +131,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void comparesEveryTargetWithCurrentVersion() {
+    void comparesVersionRevisionsLeaseAndValue() {
         run.done(new V3Request.LeaseGrant(7, 60));
         run.done(put("b", "x"));
         run.done(put("a", "m"));

@@ -44,7 +44,10 @@ public final class AppliedIndexFile implements Closeable {
                 settings.self().data().value());
     }
 
-    /** Like {@link #of}. A file that belongs to another data directory is treated as unreadable. */
+    /**
+     * Reads the file at {@code path}, if it exists. A file that belongs to another data directory is treated as
+     * unreadable.
+     */
     public AppliedIndexFile(Path path, long dataId) throws IOException {
         this.path = path;
         this.dataId = dataId;

@@ -20,7 +20,10 @@ final class IncomingSnapshots {
 
     private IncomingSnapshots() {}
 
-    /** Deletes the directories of aborted transfers. Called before each new transfer, so that at most one exists. */
+    /**
+     * Deletes the directories of aborted transfers. Called before each new transfer, so that at most one transfer
+     * directory exists.
+     */
     static void deleteBroken(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             log.info("deleting an incomplete snapshot transfer from a leader: {}", transfer);

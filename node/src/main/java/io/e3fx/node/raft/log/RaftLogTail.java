@@ -19,8 +19,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  * <p>Ratis preallocates segments with zeros. It treats a partially written last record as corruption, so the member
  * could never start again. Such a record was never synced or acknowledged, and can be truncated. A record counts as
  * torn in two cases: its checksum and everything after it are zeros; or, because disks reorder writes, it contains an
- * all-zero sector (etcd's test) and no valid record follows. Anything else is corruption, which {@link #corruption}
- * locates.
+ * all-zero sector (which is how etcd detects a torn write) and no valid record follows. Anything else is corruption,
+ * which {@link #corruption} locates.
  */
 final class RaftLogTail {
     /** The segment header, which Ratis syncs before it writes the first record. */
@@ -33,7 +33,7 @@ final class RaftLogTail {
     private static final int SECTOR_BYTES = 512;
 
     /** The protobuf tag of the "term" field, with which every entry starts. */
-    private static final byte FIRST_OF_ENTRY = 8;
+    private static final byte TERM_FIELD_TAG = 8;
 
     /** The read buffer size, which avoids a system call per record. */
     private static final int WINDOW_BYTES = 1 << 16;
@@ -217,7 +217,7 @@ final class RaftLogTail {
         while (bytes.get() < 0) {
             // Skip the varint length prefix.
         }
-        return bytes.hasRemaining() && bytes.get() == FIRST_OF_ENTRY;
+        return bytes.hasRemaining() && bytes.get() == TERM_FIELD_TAG;
     }
 
     private void zeroFrom(long position) throws IOException {

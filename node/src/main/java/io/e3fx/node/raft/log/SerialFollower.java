@@ -38,8 +38,8 @@ import org.apache.ratis.util.ProtoUtils;
  */
 public final class SerialFollower extends ForwardingServer {
     /**
-     * Polls the flush index, because the log does not signal when it syncs an entry that it already counts as written.
-     * Rarely needed.
+     * Schedules the next poll of the flush index. Polling is needed in the rare case that Ratis completes an append
+     * before the entries are synced, because it does not signal the sync.
      */
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
@@ -58,8 +58,8 @@ public final class SerialFollower extends ForwardingServer {
     private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open = new ConcurrentHashMap<>();
 
     /**
-     * The latest append. Its failure does not affect later appends: either the log has failed, which stops the member,
-     * or the leader retries. Written under the lock.
+     * The latest append. Once it has failed, it does not affect appends that arrive later: either the log has failed,
+     * which stops the member, or the leader retries. Written under the lock.
      */
     private volatile CompletableFuture<AppendEntriesReplyProto> newest =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
@@ -71,7 +71,7 @@ public final class SerialFollower extends ForwardingServer {
      */
     private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
 
-    /** Wraps a server; all other calls go to it unchanged. */
+    /** Wraps a server, with the default timeout for syncing entries. */
     public SerialFollower(RaftServer server) {
         this(server, SYNC_TIMEOUT);
     }
@@ -100,7 +100,8 @@ public final class SerialFollower extends ForwardingServer {
     /**
      * Waits until the log and this member's own vote are durable, before the member campaigns. While a truncation is
      * pending the flush index is too high, so a new leader would count its unsynced entries toward the quorum. The wait
-     * ends with the candidacy, because Ratis then holds the lock until this call returns.
+     * is aborted if the member stops being a candidate, because the thread that ends the candidacy holds the lock until
+     * this call returns.
      *
      * @throws IOException if this member must not request votes
      */
@@ -129,13 +130,14 @@ public final class SerialFollower extends ForwardingServer {
         try {
             AppendEntriesRequestProto request = truncation.isDone() ? received : withoutCommit(received);
             if (request.getEntriesCount() == 0) {
-                return super.appendEntriesAsync(withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
+                return super.appendEntriesAsync(withCappedCommitIndex(request))
+                        .thenApply(SerialFollower::withNextIndex);
             }
             RaftServer.Division division = division(request.getServerRequest());
             RaftLog log = division.getRaftLog();
             boolean truncates = ConfigurationEntries.truncates(request, log);
             CompletableFuture<AppendEntriesReplyProto> own =
-                    appendTo(division, withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
+                    appendTo(division, withCappedCommitIndex(request)).thenApply(SerialFollower::withNextIndex);
             CompletableFuture<AppendEntriesReplyProto> response = new CompletableFuture<>();
             Object key = new Object();
             open.put(key, response);
@@ -199,7 +201,7 @@ public final class SerialFollower extends ForwardingServer {
      * Caps the commit index at the request's last entry if the request has no previous-entry field, because such a
      * request verifies nothing about the rest of the follower's log.
      */
-    private static AppendEntriesRequestProto withCommitOfSent(AppendEntriesRequestProto request) {
+    private static AppendEntriesRequestProto withCappedCommitIndex(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
             return request;
         }

@@ -78,8 +78,9 @@ final class ElectionGate {
     }
 
     /**
-     * Decides whether this member may campaign, using even an uncommitted configuration. After a restart, no
-     * configuration is known to be committed, and this member may be the only one whose log is long enough to win.
+     * Decides whether this member may campaign, based on the latest configuration even if it is uncommitted. After a
+     * restart, no configuration is known to be committed, and this member may be the only one whose log is long enough
+     * to win.
      */
     private Position wanted() {
         boolean isFromLog = ratis.isConfigurationFromLog();

@@ -59,7 +59,7 @@ final class Handshakes {
         this.fastUntilNanos = startNanos;
     }
 
-    /** Calls all members that are due, and forgets those that were removed. */
+    /** Sends the handshakes that are due, and forgets removed members. */
     void tick(Membership membership) {
         Set<MemberId> others = membership.members().stream()
                 .map(ClusterMember::id)
@@ -106,7 +106,7 @@ final class Handshakes {
      * Schedules an immediate handshake with every peer.
      *
      * @return a future that completes when a new handshake with each peer has succeeded or failed, which takes at most
-     *     two calls
+     *     two calls per peer: the call in flight and the new call
      */
     CompletableFuture<Void> refresh() {
         return CompletableFuture.allOf(

@@ -47,8 +47,8 @@ public record MembershipLimits(
     /**
      * The timeouts for voter changes.
      *
-     * @param nudge the delay before an extra entry is appended, because Ratis tracks a new member's progress only
-     *     through entries
+     * @param nudge the interval at which no-op entries are appended while a member is being added, because Ratis tracks
+     *     a new member's progress only through entries
      * @param change the time after which a change is abandoned if another is waiting
      * @param pause the delay before a failed step is retried, and before replication to a voter counts as stalled
      */

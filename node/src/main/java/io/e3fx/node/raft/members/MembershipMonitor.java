@@ -58,14 +58,17 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final ElectionGate gate;
     private final BootstrapVoteGate voteGate;
 
-    /** Present only on the member that campaigns first. */
+    /** Delays the first election. Present only on the member that campaigns first; see {@link FirstElection}. */
     private final Optional<StartupQuorum> startupQuorum;
 
     private final MembershipRequests requests;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("members").factory());
 
-    /** Removed members that are no longer voters. Their messages are stale or would trigger elections. */
+    /**
+     * Removed members that are no longer voters. Their Raft messages are rejected, because they are stale or would
+     * trigger elections.
+     */
     private volatile Set<MemberId> formerMembers = Set.of();
 
     private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
@@ -211,7 +214,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         try {
             check();
         } catch (RuntimeException e) {
-            // The thread must keep running, or the voters would never be reconciled again.
+            // Only log the exception. If it propagated, the voters would never be reconciled again.
             log.warn("membership monitoring failed", e);
         }
     }
@@ -243,7 +246,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         checkVerdicts();
     }
 
-    /** Raises the data format for the v3 API. Later formats wait for the first command that needs them. */
+    /**
+     * Proposes data format 2, which the v3 API needs, once all members support it. The cluster upgrades to a later
+     * format only when a command needs that format.
+     */
     private void raiseFormat() {
         if (raising.isDone()
                 && parts.consensus().applied().state().format() == DataFormat.ONE
@@ -383,7 +389,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.data(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // A removed member trusts only a leader, so claim to lead only if the votes reflect the removal.
+                // A removed member trusts only a leader, so claim to lead only if the reported voters are at least as
+                // recent as the removal.
                 isBehind ? votes.asFollower() : votes);
     }
 

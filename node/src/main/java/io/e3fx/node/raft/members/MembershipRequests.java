@@ -117,7 +117,10 @@ final class MembershipRequests implements MembershipChanges {
                         : CompletableFuture.completedFuture(committed.outcome()));
     }
 
-    /** As in etcd, progress is checked first, even if the member is not a learner. */
+    /**
+     * Returns why a member cannot be promoted, if it cannot. As in etcd, whether it has caught up is checked before
+     * whether it is a learner.
+     */
     private Optional<Membership.Problem> promotionProblem(Membership membership, MemberId member) {
         if (membership.member(member).isPresent() && !isInSync(member)) {
             return Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
@@ -127,7 +130,7 @@ final class MembershipRequests implements MembershipChanges {
                 : Optional.empty();
     }
 
-    /** Whether a member has 90 % of the log, which is etcd's threshold. */
+    /** Whether a member has applied at least 90% as many entries as this member, which is etcd's threshold. */
     private boolean isInSync(MemberId member) {
         long raftIndex = consensus.applied().raftIndex();
         return member.equals(self) || connections.appliedRaftIndex(member).orElse(-1) >= raftIndex - raftIndex / 10;

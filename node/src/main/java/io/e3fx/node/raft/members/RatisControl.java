@@ -61,7 +61,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
 
     private static Set<MemberId> ids(Collection<RaftPeer> peers) {
         Set<MemberId> ids = new HashSet<>();
-        // Never skip a voter, which would shrink the required majority.
+        // Throw on an invalid ID, because skipping a voter would shrink the required majority.
         peers.forEach(peer -> ids.add(RatisPeers.memberId(peer.getId()).orElseThrow()));
         return ids;
     }

@@ -62,12 +62,11 @@ final class VoterReconciler {
         Set<MemberId> listeners();
 
         /**
-         * Brings a learner up to date and keeps sending it the log. Completes when the change is committed; the future
-         * may fail.
+         * Brings a learner up to date and keeps sending it the log. Completes when the change is committed.
          */
         CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner);
 
-        /** Stops sending the log to a listener. Completes when the change is committed; the future may fail. */
+        /** Stops sending the log to a listener. Completes when the change is committed. */
         CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener);
 
         /** Returns the members to which this member replicates the log while it is the leader. */

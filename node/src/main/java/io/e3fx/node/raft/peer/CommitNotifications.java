@@ -34,7 +34,7 @@ final class CommitNotifications {
     }
 
     /**
-     * Whether a message must be sent.
+     * Whether the commit index must be sent in a separate message.
      *
      * @param known the commit index that the follower has reported
      */

@@ -28,7 +28,10 @@ public final class FirstElection {
         this.properties = properties;
     }
 
-    /** Whether this member campaigns first, as the voting initial member with the lowest ID. */
+    /**
+     * Whether this member campaigns first, which is the case if it has the lowest ID among the initial members that are
+     * still voters.
+     */
     public static boolean isFirst(MemberId self, ClusterInfo known) {
         return known.initialMembers().membership().members().stream()
                 .map(member -> member.id())

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates the log to one follower while this member is the leader. Updates are sent by the thread that made them
- * possible, by appending an entry, receiving a response or applying committed entries. Ratis's appender thread sends
- * heartbeats and snapshots. Thread-safe.
+ * Replicates the log to one follower while this member is the leader. Entries and commit indexes are sent directly by
+ * whichever thread has just appended an entry, received a response or applied committed entries. Ratis's appender
+ * thread sends heartbeats and snapshots. Thread-safe.
  */
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
@@ -53,8 +53,8 @@ final class LogSender extends LogAppenderBase {
     private long lastCall;
 
     /**
-     * Counts the attempts to find the end of the follower's log. Responses from earlier rounds must not reset the next
-     * index.
+     * Incremented whenever replication restarts from another index. Responses from earlier rounds must not reset the
+     * next index.
      */
     private int round;
 
@@ -247,7 +247,8 @@ final class LogSender extends LogAppenderBase {
             wake();
             return null;
         }
-        // Send no separate commit message while a request is in flight. Its response triggers this check again.
+        // Send no separate commit message while a request is in flight. The response to that request triggers this
+        // check again.
         boolean isCommitDue = inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
@@ -362,7 +363,7 @@ final class LogSender extends LogAppenderBase {
                     return;
                 }
                 if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-                    break; // Ratis offers the snapshot to every new voter, even one that caught up as a learner.
+                    break; // Ratis offers the snapshot to every new voter, even if it caught up as a learner.
                 }
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());

@@ -135,7 +135,7 @@ public final class PeerCallHandler implements PeerServer.Service {
             }
             case PeerCalls.PROPOSE -> propose(content);
             case PeerCalls.TRANSFER_LEADERSHIP ->
-                leader.transferLeadership(new MemberId(numberOfCluster(content)))
+                leader.transferLeadership(new MemberId(numberAfterClusterId(content)))
                         .thenApply(_ -> new byte[0]);
             case PeerCalls.HANDSHAKE ->
                 host.onHandshake(parseHandshake(content)).thenApply(View::toBytes);
@@ -148,9 +148,9 @@ public final class PeerCallHandler implements PeerServer.Service {
                 yield leader.readIndex(follower).thenApply(PeerCallHandler::number);
             }
             case PeerCalls.RENEW_LEASE ->
-                leader.leases().renew(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+                leader.leases().renew(numberAfterClusterId(content)).thenApply(PeerCallHandler::time);
             case PeerCalls.LEASE_TIME_LEFT ->
-                leader.leases().remaining(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+                leader.leases().remaining(numberAfterClusterId(content)).thenApply(PeerCallHandler::time);
             case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(maxBatchBytes));
             case PeerCalls.HASH -> hash(content);
             case PeerCalls.CLUSTER_INFO -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
@@ -238,7 +238,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         return handshake;
     }
 
-    private long numberOfCluster(byte[] content) throws PeerException {
+    private long numberAfterClusterId(byte[] content) throws PeerException {
         checkCluster(content);
         if (content.length != 2 * Long.BYTES) {
             throw rejected("invalid call for this protocol version");

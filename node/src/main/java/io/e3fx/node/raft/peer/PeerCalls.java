@@ -5,7 +5,7 @@ public final class PeerCalls {
     /** The maximum response size, enough for the cluster info of thousands of members. */
     public static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-    /** The first four kinds carry Ratis's own requests and replies. */
+    /** The kinds from here to {@link #START_ELECTION} carry Ratis's own requests and replies. */
     static final int VOTE = 1;
 
     static final int APPEND = 2;

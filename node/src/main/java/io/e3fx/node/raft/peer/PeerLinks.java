@@ -43,7 +43,7 @@ public final class PeerLinks implements AutoCloseable {
     /**
      * Creates the links, which connect on first use.
      *
-     * @param attempt the timeout for handshakes and lease requests
+     * @param attempt the timeout for handshakes, lease requests and entry size queries
      */
     public PeerLinks(ClusterId clusterId, PeerNetwork network, Duration attempt) {
         this.clusterId = clusterId;
@@ -69,7 +69,7 @@ public final class PeerLinks implements AutoCloseable {
                 .putLong(clusterId.value())
                 .put(batch)
                 .array();
-        // The caller applies the timeout; a second timer would cost a thread wake-up per batch.
+        // Set no timeout here, because the caller has its own. A second timer would cost a thread wake-up per batch.
         return link(leader)
                 .call(PeerCalls.PROPOSE, request)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
@@ -153,8 +153,8 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Reconnects after repeated handshake timeouts. A handshake needs no disk access or quorum, so a timeout indicates
-     * a broken connection or an unavailable member.
+     * Reconnects after repeated handshake timeouts. A handshake needs no quorum and normally no disk access, so a
+     * timeout indicates a broken connection or an unavailable member.
      */
     private void onHandshakeResult(MemberId from, @Nullable Throwable failure) {
         if (!(failure instanceof TimeoutException)) {

@@ -51,7 +51,7 @@ public final class PeerTransport implements RpcType {
             return new PeerTransport();
         }
 
-        /** Called once, while Ratis' server is built. */
+        /** Creates the transport. Ratis calls this once, while its server is built. */
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new RaftRpc(parts, new SerialFollower(server), new FirstElection(server.getProperties()));

@@ -57,7 +57,7 @@ final class RaftRpc implements RaftServerRpc {
         server.close();
     }
 
-    /** Ratis uses this only for logging. */
+    /** Returns the first listen address, which Ratis uses only for logging. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
         return server.address();

@@ -29,7 +29,7 @@ public final class RatisPeers {
         return peer(member.id(), url.host(), url.port());
     }
 
-    /** Returns a peer for a member that is not in the membership. */
+    /** Returns a Ratis peer with the given address. */
     public static RaftPeer peer(MemberId member, String host, int port) {
         return RaftPeer.newBuilder()
                 .setId(peerId(member))

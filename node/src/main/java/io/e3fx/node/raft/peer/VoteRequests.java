@@ -48,7 +48,6 @@ public final class VoteRequests {
         DEFERRED,
         /** The member may request votes, but other initial members may not be ready to vote. */
         BOOTSTRAPPING,
-        /** The member may request votes. */
         ALLOWED
     }
 

@@ -16,7 +16,7 @@ public interface Measurements {
 
     void heartbeatResponded(MemberId follower, Duration roundTrip);
 
-    /** A follower was unreachable, or did not respond to an append or heartbeat in time. */
+    /** A follower was unreachable, or an append or heartbeat to it failed. */
     void appendFailed(MemberId follower);
 
     void logSynced(Duration took);

@@ -68,7 +68,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     public enum Reconfiguration {
         /** Changes that keep the quorum safe, by etcd's rules. */
         STRICT,
-        /** All changes but the removal of the last member. */
+        /** All changes except the removal of the last voter. */
         ANY
     }
 
@@ -78,7 +78,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
      * @param log the log directory (etcd's WAL directory)
      * @param snapshots the snapshot directory
      * @param peers the file with the last known membership
-     * @param snapshotEntries the number of entries that triggers a snapshot
+     * @param snapshotEntries the number of commands after which a snapshot is always due
      * @param retainedSnapshots the number of snapshots to retain; at least 1
      */
     public record Storage(Path log, Path snapshots, Path peers, long snapshotEntries, int retainedSnapshots) {}
@@ -95,7 +95,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
             return Durations.times(election, 2);
         }
 
-        /** Returns the timeout for append requests and heartbeats. */
+        /** Returns Ratis's request timeout, which is also used for leadership transfers and stepping down. */
         public Duration append() {
             return longestElection();
         }

@@ -1,7 +1,7 @@
 package io.e3fx.node.raft.settings;
 
 /**
- * Notified when a member must terminate. Each method is called at most once, on any thread, and should exit the
+ * Notified when a member must terminate. The methods may be called on any thread, and should exit the
  * process.
  */
 public interface TerminationListener {

@@ -8,8 +8,8 @@ import org.eclipse.jetty.http.HttpHeader;
 /**
  * Replaces Jetty's class for the {@code :authority} header, which closes the connection if the value is not a host.
  * etcd's 3.4 client sends a whole endpoint URL ({@code etcdctl endpoint status}), its 3.5.0 client a list of endpoints,
- * and gRPC's C-core a comma-separated list of addresses. Jetty has no hook for this, so this jar must come first on the
- * class path.
+ * and gRPC's C-core a comma-separated list of addresses. Jetty has no hook for parsing this header, so this module's
+ * jar must precede Jetty's on the class path.
  */
 public class AuthorityHttpField extends HostPortHttpField {
 

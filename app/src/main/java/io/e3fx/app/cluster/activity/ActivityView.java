@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -40,6 +41,7 @@ final class ActivityView extends BorderPane {
     private static final int PIXELS_PER_SECOND = 2;
     private static final int CHART_HEIGHT = 16;
     private static final int MAX_NAME_BYTES = 500;
+    private static final int ROW_HEIGHT = 28;
 
     private final Page page;
     private final Controls ui;
@@ -50,6 +52,7 @@ final class ActivityView extends BorderPane {
     private final Latest lookup;
     private final Label summary = Nodes.label("", "remark");
     private final ObservableValue<Boolean> onScreen = Nodes.onScreen(this);
+    private boolean hasShownRows;
 
     ActivityView(Page page, ActivityViewModel model, Consumer<TreePath> reveal) {
         this.page = page;
@@ -66,6 +69,7 @@ final class ActivityView extends BorderPane {
         table.getColumns().getLast().setMinWidth(150);
         setTop(header());
         setCenter(table);
+        setAlignment(table, Pos.TOP_LEFT);
         setMinHeight(0);
         page.scope().add(lookup::cancel);
         page.scope()
@@ -135,8 +139,22 @@ final class ActivityView extends BorderPane {
                 .join(
                         ui.text(state, TopWrites.WINDOW_SECONDS, TopWrites.MAX_ROWS),
                         rates.isRestricted() ? ui.text("restricted") : ""));
+        if (!hasShownRows && !rates.keys().isEmpty()) {
+            hasShownRows = true;
+            growTable(2 * ROW_HEIGHT);
+        }
         table.setRows(byKey.isSelected() ? rates.keys() : rates.prefixes());
         table.empty().display(Icon.LIVE, "", ui.text(isRunning ? "waiting" : "intro"));
+    }
+
+    /** Adds one row of height per pulse. Creating all of the table's cells in one pulse would stall the window. */
+    private void growTable(double height) {
+        if (height < getHeight()) {
+            table.setMaxHeight(height);
+            page.context().background().mailbox().post(() -> growTable(height + ROW_HEIGHT));
+        } else {
+            table.setMaxHeight(Double.MAX_VALUE);
+        }
     }
 
     private void open(Row row, Consumer<TreePath> reveal) {

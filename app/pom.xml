@@ -97,6 +97,21 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>picocli-for-aot</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument><classpath/>
+                <argument>${project.basedir}/src/build/java/UpgradeClassFiles.java</argument>
+                <argument>${project.build.directory}/lib/picocli-${picocli.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

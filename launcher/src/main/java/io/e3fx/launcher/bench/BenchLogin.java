@@ -13,14 +13,14 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * How a connection proves who it is. Immutable.
+ * The TLS context and auth token of a benchmark connection. Immutable.
  *
  * @param token the v3 auth token
  */
 record BenchLogin(Optional<SSLContext> tls, Optional<String> token) {
     static final BenchLogin NONE = new BenchLogin(Optional.empty(), Optional.empty());
 
-    /** Logs in, if the options have a user. Call it for each workload, because an unused token expires. */
+    /** Logs in, if the options have a user. Call this for each workload, because an unused token expires. */
     static BenchLogin of(Endpoint member, ClientOptions options) throws IOException, InterruptedException {
         if (options.credentials().isEmpty()) {
             return new BenchLogin(options.tls(), Optional.empty());

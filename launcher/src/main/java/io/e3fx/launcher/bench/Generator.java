@@ -149,7 +149,7 @@ public final class Generator implements AutoCloseable {
         return finished;
     }
 
-    /** Returns the number of requests sent: 0 or 1. */
+    /** Sends the next request and returns 1, or returns 0 if none is left. */
     private static int sendNext(Sender sender, Supplier<Optional<byte[]>> source) throws IOException {
         Optional<byte[]> request = source.get();
         if (request.isEmpty()) {

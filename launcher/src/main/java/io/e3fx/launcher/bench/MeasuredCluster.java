@@ -32,7 +32,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
     }
 
     /**
-     * Queries each endpoint for its Raft role.
+     * Finds the leader and a follower among the endpoints.
      *
      * @throws EtcdException if an endpoint does not respond
      * @throws IOException if no endpoint is the leader

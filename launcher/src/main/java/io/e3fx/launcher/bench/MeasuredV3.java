@@ -129,7 +129,10 @@ final class MeasuredV3 extends MeasuredCluster {
         return generator;
     }
 
-    /** Deletes the keys in batches of 1,000, so that other clients are not blocked for long. */
+    /**
+     * Revokes the leases and deletes the keys. The range workload's keys are deleted in batches of 1,000, so that other
+     * clients are not blocked for long.
+     */
     @Override
     public void clean() throws IOException, InterruptedException {
         if (leases > 0) {

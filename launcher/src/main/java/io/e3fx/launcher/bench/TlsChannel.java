@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLParameters;
 
-/** The client side of TLS on a socket channel, which the JDK offers only for blocking sockets. Confined to one thread. */
+/** A TLS client on a non-blocking socket channel, because {@code SSLSocket} always blocks. Confined to one thread. */
 final class TlsChannel implements ByteChannel {
     private static final int HANDSHAKE_MILLIS = 10_000;
 
@@ -37,7 +37,7 @@ final class TlsChannel implements ByteChannel {
     }
 
     private void handshake() throws IOException {
-        // Only the socket's stream has a timeout.
+        // Read through the socket's stream, because a blocking read from the channel has no timeout.
         socket.socket().setSoTimeout(HANDSHAKE_MILLIS);
         var timed = Channels.newChannel(socket.socket().getInputStream());
         engine.beginHandshake();
@@ -57,7 +57,10 @@ final class TlsChannel implements ByteChannel {
         }
     }
 
-    /** Reads until the target is full or nothing is left, because a selector does not see what is buffered here. */
+    /**
+     * Reads until the target is full or no data is available. Stopping earlier would leave data in this object's
+     * buffers, where a selector cannot detect it.
+     */
     @Override
     public int read(ByteBuffer target) throws IOException {
         int start = target.position();

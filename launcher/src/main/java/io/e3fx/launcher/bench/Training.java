@@ -15,7 +15,7 @@ public record Training(Duration timePerLoad) {
     private static final int CONNECTIONS = 16;
 
     /**
-     * Sends every kind of request to {@code member}, which is {@code leader} or one of its followers.
+     * Runs the workloads that exercise {@code member}, which is {@code leader} or one of its followers.
      *
      * @throws IOException if a request fails or times out, because the JVM would then profile error paths
      */

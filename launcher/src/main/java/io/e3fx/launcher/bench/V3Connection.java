@@ -221,7 +221,7 @@ final class V3Connection extends BenchConnection {
 
     private static void text(ByteArrayOutputStream block, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        // RFC 7541, section 5.1.
+        // The length is an HPACK integer with a 7-bit prefix (RFC 7541, section 5.1).
         int rest = bytes.length;
         if (rest >= 127) {
             block.write(127);

@@ -18,7 +18,6 @@ public sealed interface ExperimentEvent {
         HEAL
     }
 
-    /** An action begins. */
     record ActionStarted(Duration at, Action action, String member) implements ExperimentEvent {}
 
     /** Reports how much longer the fault stays in place. */

@@ -19,15 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Injects faults through the cluster's owner, and heals them. Each fault also expires, in case this process is killed. Confined
- * to one thread.
+ * Injects faults through the cluster's owner, and heals them. In case this process is killed, network faults also
+ * expire, and the owner, if there is one, restarts stopped members after a delay. Confined to one thread.
  */
 final class Injector {
 
     /** How long after the hold time a fault expires if it is not healed. This is longer than the measurements take. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** Enough for a cold JVM to start and fetch a snapshot on a busy machine. */
+    /** Long enough for a member to start and fetch a snapshot on a busy machine. */
     private static final Duration HEAL_DEADLINE = Duration.ofMinutes(2);
 
     private static final Duration RETRY = Duration.ofMillis(100);
@@ -54,7 +54,7 @@ final class Injector {
         this.expiry = hold.plus(GRACE);
     }
 
-    /** Returns the time at which the fault was requested. */
+    /** Injects a fault, and returns when it was requested, relative to the start of the experiment. */
     Duration inject(Action action, String member) throws ClusterException, CancelledException, InterruptedException {
         progress.checkCancelled();
         ClusterCommand command = switch (action) {

@@ -36,7 +36,7 @@ final class Probes implements AutoCloseable {
     private final ClientLimits limits;
     private final Map<String, AdminClient> admins = new HashMap<>();
 
-    /** Kept open, because logging in again would need a quorum. */
+    /** The clients for reads, by member. They stay open, because logging in again would need a quorum. */
     private final Map<String, V3Client> readers = new HashMap<>();
 
     Probes(ClusterLayout layout, Duration timeout) {

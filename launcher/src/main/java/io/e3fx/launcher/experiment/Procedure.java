@@ -157,8 +157,8 @@ final class Procedure implements AutoCloseable {
     }
 
     /**
-     * Logs in if the cluster has a stored password, and returns whether reads work. Call this before injecting the fault, so that a permission error cannot be
-     * mistaken for an outage.
+     * Logs in if the cluster has a stored password, and returns whether reads are permitted. Call this before injecting
+     * the fault, so that a permission error cannot be mistaken for an outage.
      */
     private boolean canRead() throws InterruptedException {
         return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent()

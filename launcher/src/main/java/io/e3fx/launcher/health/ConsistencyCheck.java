@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 /** Compares the voters' {@code HashKV} at one revision, one member at a time. Blocks. */
 public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster) {
 
-    /** Repeats a check that did not pass, because a concurrent compaction may be the reason. */
+    /** Runs the comparison, and repeats it once if it does not pass, because a concurrent compaction can disturb it. */
     public Finding run() throws EtcdException, InterruptedException {
         Finding first = compare();
         return first.severity() == Finding.Severity.INFO ? first : compare();
@@ -54,7 +54,10 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
                         .toList());
     }
 
-    /** Returns empty if the member lacks the revision although it has applied the whole log, so it has lost writes. */
+    /**
+     * Returns the member's hash at the revision. Empty if the member still lacks the revision after catching up, which
+     * means that it has lost writes.
+     */
     private Optional<KeysHash> hash(Endpoint member, long revision) throws EtcdException, InterruptedException {
         maintenance.catchUp(member);
         try {
@@ -66,7 +69,8 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
             if (!rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
-            // Older versions of etcd reject the revision of the last compaction, even if it is the newest.
+            // Older versions of etcd reject the compacted revision even if it is the current one, so request the
+            // current revision as 0.
             return Optional.of(maintenance.hashKeys(member, 0));
         }
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
-/** Observes a cluster for a fixed time, as the app does continuously. Used once, by one thread. */
+/** Polls a cluster for a fixed time to collect the inputs of the health checks. Used once, by one thread. */
 public final class Examination {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

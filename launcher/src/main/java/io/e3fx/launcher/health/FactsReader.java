@@ -32,7 +32,11 @@ public final class FactsReader {
     /** Where the metrics were last found, by client URL. */
     private final Map<Endpoint, Endpoint> sources = new ConcurrentHashMap<>();
 
-    /** {@code metricsUrl} is the metrics listener of one member. The others are tried at that port on their own hosts. */
+    /**
+     * Creates a reader.
+     *
+     * @param metricsUrl one member's metrics listener; the same port is tried on the hosts of the other members
+     */
     public FactsReader(ClientOptions client, Optional<Endpoint> metricsUrl) {
         ClientOptions plain = ClientOptions.defaults()
                 .in(client.environment())
@@ -42,7 +46,10 @@ public final class FactsReader {
         this.metricsUrl = metricsUrl;
     }
 
-    /** Adds a scrape to the known facts. A member that is down is asked only for its certificate, which may be the cause. */
+    /**
+     * Returns the known facts, updated with the member's current metrics. If the member is down, at most its
+     * certificate is read, because an expired certificate may be the cause.
+     */
     public MemberFacts read(ObservedMember member, MemberFacts known, Duration window, boolean readsCertificate)
             throws InterruptedException {
         Optional<Validity> certificate = !readsCertificate
@@ -68,7 +75,10 @@ public final class FactsReader {
                         .orElse(MetricsWindow.EMPTY));
     }
 
-    /** Returns the member's own metrics, or else those at its client URL, which behind a proxy may be another member's. */
+    /**
+     * Returns metrics that carry the member's ID. If there are none, returns the metrics at its client URL, which may
+     * come from another member if that URL is a proxy.
+     */
     private Optional<Scrape> scrape(ObservedMember member) throws InterruptedException {
         Endpoint client = new Endpoint(member.clientUrl().orElseThrow());
         Set<Endpoint> candidates = new LinkedHashSet<>();

@@ -112,13 +112,13 @@ public sealed interface Finding {
     /** The certificates of these members expire soon; {@code notAfter} is the earliest expiry. */
     record ServerCertificate(List<String> members, Instant notAfter, Severity severity) implements Finding {}
 
-    /** The certificate of this connection expires soon. */
+    /** The client certificate of this connection expires soon. */
     record ClientCertificate(Instant notAfter, Severity severity) implements Finding {}
 
     /**
-     * A signal is beyond its threshold.
+     * A performance metric exceeds its threshold.
      *
-     * @param members for the round trip, pairs of members
+     * @param members the affected members, or pairs of members for {@link Signal#ROUND_TRIP}
      */
     record Slow(Signal signal, List<String> members, double worst, Severity severity) implements Finding {}
 
@@ -126,7 +126,11 @@ public sealed interface Finding {
 
     record DowngradeEnabled(String targetVersion) implements Finding {}
 
-    /** The members' keys were compared. Each group has the same hash; the largest is first. */
+    /**
+     * The result of comparing the members' key hashes.
+     *
+     * @param groups the members, grouped by hash, largest group first
+     */
     record Compared(long revision, List<List<String>> groups) implements Finding {
         @Override
         public Severity severity() {

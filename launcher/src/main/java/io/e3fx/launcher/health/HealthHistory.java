@@ -24,8 +24,8 @@ public record HealthHistory(
     public static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
     /**
-     * Lag is measured in time rather than in entries, because on a busy cluster, members polled a moment apart differ
-     * by many entries.
+     * How far a member may trail the cluster. The limit is a time, not a number of entries, because on a busy cluster,
+     * members polled a moment apart differ by many entries.
      */
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 

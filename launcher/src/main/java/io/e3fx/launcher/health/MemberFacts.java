@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a member's status does not report. Each is absent if it could not be read.
+ * A member's quota, certificate and recent metrics. Each is empty if it could not be read.
  *
  * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
  * @param certificate the validity of the certificate presented at the client URL

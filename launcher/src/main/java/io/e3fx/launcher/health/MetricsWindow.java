@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The recent scrapes of one process, oldest first. Empty if the last attempt failed. etcd's counters cover its whole
- * uptime, so only their increase says anything about the present.
+ * The recent {@code /metrics} scrapes of one member process, oldest first. Empty if the last attempt failed. etcd's
+ * counters cover its whole uptime, so only their increase says anything about the present.
  */
 public record MetricsWindow(List<Scrape> scrapes) {
 
@@ -35,7 +35,7 @@ public record MetricsWindow(List<Scrape> scrapes) {
                 || old.value(fsyncs, "").orElse(0) > next.value(fsyncs, "").orElse(0);
     }
 
-    /** Whether the window describes the present, which it does not after a pause in polling. */
+    /** Returns whether the latest scrape is less than three scrape intervals old. */
     public boolean isCurrent(Instant now) {
         return !scrapes.isEmpty()
                 && scrapes.getLast().at().plus(INTERVAL.multipliedBy(3)).isAfter(now);
@@ -69,7 +69,10 @@ public record MetricsWindow(List<Scrape> scrapes) {
         return Duration.between(scrapes.getFirst().at(), scrapes.getLast().at()).toMillis() / 1e3;
     }
 
-    /** Returns the mean, because etcd records only a smoothed value every 30 s, which is too few for a percentile. */
+    /**
+     * Returns the mean round-trip time to the peer. etcd records only one smoothed sample every 30 s, too few for a
+     * percentile.
+     */
     OptionalDouble roundTripMillis(String peerId) {
         String name = Signal.ROUND_TRIP.metric();
         double count = increase(name + "_count", peerId);
@@ -83,13 +86,16 @@ public record MetricsWindow(List<Scrape> scrapes) {
                         - scrapes.getFirst().value(name, peerId).orElse(0));
     }
 
-    /** Counts the operations that certainly took longer, so not those in the bucket that contains the limit. */
+    /**
+     * Counts the operations that took longer than {@code millis}. Excludes the histogram bucket that contains that
+     * limit, because its operations may have been faster.
+     */
     double countAbove(Signal signal, double millis) {
         Map.Entry<Double, Double> bucket = buckets(signal).ceilingEntry(millis);
         return bucket == null ? 0 : increase(signal.metric(), "") - bucket.getValue();
     }
 
-    /** The cumulative counts by upper bound in milliseconds. */
+    /** Returns the cumulative histogram of the operations within this window, by upper bound in milliseconds. */
     private NavigableMap<Double, Double> buckets(Signal signal) {
         NavigableMap<Double, Double> buckets = new TreeMap<>();
         scrapes.getLast().samples().forEach((series, count) -> {

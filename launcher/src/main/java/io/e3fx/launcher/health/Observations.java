@@ -261,8 +261,8 @@ public record Observations(
     }
 
     /**
-     * Short-lived certificates get shorter warning thresholds. Otherwise a certificate that is renewed daily would
-     * always be reported as expiring.
+     * Returns the severity of a certificate's expiry, if it is near. Short-lived certificates get shorter warning
+     * thresholds. Otherwise a certificate that is renewed daily would always be reported as expiring.
      */
     private Optional<Severity> urgency(Validity validity) {
         Duration lifetime = Duration.between(validity.notBefore(), validity.notAfter());

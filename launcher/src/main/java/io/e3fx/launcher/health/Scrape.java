@@ -33,7 +33,7 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     /**
      * A time series.
      *
-     * @param peerId empty unless it describes a link
+     * @param peerId the peer's member ID for a per-peer metric; otherwise empty
      * @param bound the upper bound of a histogram bucket; otherwise infinite
      */
     public record Series(String name, String peerId, double bound) {}

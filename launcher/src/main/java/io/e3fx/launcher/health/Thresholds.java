@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies etcd's thresholds to one member's metrics. Its alerts (contrib/mixin) limit the p99. Its FAQ recommends a p99
- * that many working clusters miss, so that is reported only if most operations miss it.
+ * Applies etcd's thresholds to one member's metrics. The limits from etcd's alert rules (contrib/mixin) apply to the
+ * p99. The stricter limits from etcd's FAQ are applied to the median instead of the p99, because many healthy clusters
+ * exceed them at the p99.
  */
 record Thresholds(String member, MetricsWindow window) {
 
@@ -22,10 +23,10 @@ record Thresholds(String member, MetricsWindow window) {
     private static final double ROUND_TRIP_ALERT_MILLIS = 150;
     private static final double FAILED_ALERT_PER_SECOND = 5;
 
-    /** etcd defines a slow apply (100 ms), but not how many are too many. */
+    /** Our own limit: etcd defines a slow apply (100 ms), but no alert threshold for their rate. */
     private static final double MAX_SLOW_APPLIES_PER_SECOND = 0.2;
 
-    /** On a quiet cluster, a single outlier would otherwise be the p99. */
+    /** The minimum number of slow samples for a finding. On a quiet cluster, a single outlier can be the p99. */
     private static final int MIN_OCCURRENCES = 3;
 
     Optional<Finding.Slow> check(Signal signal) {
@@ -37,7 +38,8 @@ record Thresholds(String member, MetricsWindow window) {
             case FAILED -> value > FAILED_ALERT_PER_SECOND;
             case SLOW_APPLIES ->
                 value > MAX_SLOW_APPLIES_PER_SECOND && window.increase(signal.metric(), "") >= MIN_OCCURRENCES;
-            // Every watcher that starts in the past is briefly slow.
+            // Require several consecutive scrapes, because any watcher that starts at a past revision is briefly
+            // counted as slow.
             case SLOW_WATCHERS ->
                 window.scrapes().reversed().stream()
                                 .takeWhile(scrape ->

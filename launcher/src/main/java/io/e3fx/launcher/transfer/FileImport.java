@@ -31,8 +31,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Imports a file into a v3 cluster, with one plan per batch. A key that is written after this object was created is
- * never replaced, so {@link #apply} replaces no more than {@link #preview} has shown. Blocks; confined to one thread.
+ * Imports a file into a v3 cluster, with one plan per batch. Keys that other clients write after this object was
+ * created are skipped, so {@link #apply} overwrites only values that {@link #preview} has shown. Blocks; confined to
+ * one thread.
  */
 public final class FileImport {
 
@@ -41,7 +42,7 @@ public final class FileImport {
     private final BooleanSupplier isCancelled;
     private final long revision;
 
-    /** Stands still, because the TTL of a key starts when it is written. */
+    /** A fixed clock, so that each key gets its full TTL from the file, however long the import takes. */
     private final InstantSource clock = InstantSource.fixed(Instant.EPOCH);
 
     public FileImport(SpooledFile file, V3Client client, BooleanSupplier isCancelled)

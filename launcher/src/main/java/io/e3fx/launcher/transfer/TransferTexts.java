@@ -7,7 +7,7 @@ import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/** The texts about files and plans, which the command line shares with the app. */
+/** The import and export messages that the command line shares with the app. */
 public final class TransferTexts {
 
     public static final String BUNDLE = "io.e3fx.launcher.transfer.transfer";

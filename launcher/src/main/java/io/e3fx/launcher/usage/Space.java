@@ -32,7 +32,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         /** The part of a snapshot that is neither live data nor history. */
         FREE_AND_OVERHEAD;
 
-        /** Returns whether the size comes from the member's status, and so may not match the scanned revision. */
+        /** Returns whether the size is an estimate: the member's reported size in use, minus the scanned bytes. */
         public boolean isEstimate() {
             return this == HISTORY_AND_OVERHEAD || this == UNSCANNED;
         }

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param name the whole prefix or key; for {@link Kind#OTHER} the prefix of its parent
  * @param keys how many keys exist
- * @param bytes the size of their current versions
+ * @param bytes the size of the current versions of those keys
  * @param historyBytes the size of their earlier versions and of deleted keys; known only for a snapshot, otherwise 0
  * @param version how often a key was written since it was created; 0 for a deleted key and for the other kinds
  * @param children largest first, and {@link Kind#OTHER} last; if there are any, they add up to this node

@@ -13,8 +13,8 @@ import java.awt.event.InputEvent;
 import java.time.Duration;
 
 /**
- * Watches the app's pixels, which needs no support from the release that is measured. Requires an empty screen that the
- * window fills: {@code xvfb-run -a -s "-screen 0 1280x800x24"}.
+ * Detects the app's state from its pixels, so that any release can be timed without instrumentation. Requires an empty
+ * screen that the window fills: {@code xvfb-run -a -s "-screen 0 1280x800x24"}.
  */
 final class AppScreen {
 
@@ -62,7 +62,7 @@ final class AppScreen {
         }
     }
 
-    /** A disabled button is too pale to count. */
+    /** Accepts only a saturated green, which excludes the pale green of a disabled button. */
     private static boolean isGreen(Color color) {
         return color.getGreen() > 2 * color.getRed() + 30;
     }

@@ -42,7 +42,7 @@ class CommandsBenchmark {
     private final Map<String, Map<String, List<Double>>> seconds = new LinkedHashMap<>();
 
     @Test
-    void timesCommandsBesideEtcdAndTheBaseline() throws Exception {
+    void timesCommandsAgainstEtcdAndBaselineRelease() throws Exception {
         String ours = System.getProperty("e3fx.command");
         String baseline = System.getProperty("e3fx.baseline", "");
         for (int round = 0; round < ROUNDS; round++) {
@@ -73,7 +73,7 @@ class CommandsBenchmark {
                     .endpoints()
                     .getFirst();
             add("`e3fx ps`", e3fx, run(home, e3fx, "ps"));
-            // The first gRPC request would also time the member's class loading.
+            // Send a gRPC request first, so that the timed request does not include the member's class loading.
             run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
             add(GET, e3fx, run(home, e3fx, "etcdctl", "--endpoints=" + member, "get", "foo"));
             run(home, e3fx, "down");

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 final class HttpConnection implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 8192;
 
-    /** The timeout outlasts an election. It is needed because a paused member never responds. */
+    /** A read timeout, because a paused member never responds. It is longer than an election. */
     private static final int TIMEOUT_MILLIS = 2000;
 
     private final Socket socket;
@@ -60,7 +60,7 @@ final class HttpConnection implements AutoCloseable {
             }
         }
         if (length < 0) {
-            throw new IOException("an answer without a length");
+            throw new IOException("a response without a length");
         }
         in.skipNBytes(length);
         return status;
@@ -70,7 +70,7 @@ final class HttpConnection implements AutoCloseable {
         int length = 0;
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
-                throw new EOFException("the connection ended within an answer");
+                throw new EOFException("the connection ended within a response");
             }
             line[length++] = (byte) b;
         }

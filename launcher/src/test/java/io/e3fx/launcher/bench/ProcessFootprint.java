@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param liveBytes the live heap after a garbage collection; empty unless the process is a JVM
  */
 record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
-    /** Measures a native process without jcmd, whose attach signal would terminate it. */
+    /** Measures only the resident memory. Does not run jcmd, whose attach signal would terminate a native process. */
     static ProcessFootprint ofNative(long pid) throws IOException {
         return new ProcessFootprint(residentBytes(pid), OptionalLong.empty());
     }

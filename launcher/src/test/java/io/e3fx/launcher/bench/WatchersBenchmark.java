@@ -128,7 +128,7 @@ class WatchersBenchmark {
     private static void print(Program name, Rates figures) {
         PrintStream out = System.out;
         out.printf(
-                "%s: PUT/s without %.0f, with %,d watchers %.0f (%.0f %%); all told in %.0f ms%n",
+                "%s: PUT/s without %.0f, with %,d watchers %.0f (%.0f %%); all notified in %.0f ms%n",
                 name,
                 median(figures.without),
                 WATCHERS,

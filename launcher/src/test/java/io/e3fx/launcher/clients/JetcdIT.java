@@ -252,9 +252,9 @@ class JetcdIT {
                     done(client.getLockClient().lock(name, grant(client, 60))).getKey();
             long lease = grant(second, 60);
             CompletableFuture<LockResponse> next = second.getLockClient().lock(name, lease);
-            awaitLine(name, 2);
+            awaitContenders(name, 2);
             CompletableFuture<LockResponse> last = third.getLockClient().lock(name, grant(third, 60));
-            awaitLine(name, 3);
+            awaitContenders(name, 3);
             assertThat(next).isNotDone();
 
             done(client.getLockClient().unlock(held));
@@ -263,7 +263,7 @@ class JetcdIT {
 
             done(second.getLeaseClient().revoke(lease));
             done(client.getLockClient().unlock(done(last).getKey()));
-            awaitLine(name, 0);
+            awaitContenders(name, 0);
         }
     }
 
@@ -280,7 +280,7 @@ class JetcdIT {
             await("the leader's value is observed", TIMEOUT, () -> observed.contains("first"));
             CompletableFuture<CampaignResponse> next =
                     second.getElectionClient().campaign(name, grant(second, 60), bytes("second"));
-            awaitLine(name, 2);
+            awaitContenders(name, 2);
             done(election.proclaim(leader, bytes("still first")));
             await("the leader's value is observed", TIMEOUT, () -> observed.contains("still first"));
             assertThat(next).isNotDone();
@@ -310,11 +310,11 @@ class JetcdIT {
         };
     }
 
-    private void awaitLine(ByteSequence name, int length) throws Exception {
+    private void awaitContenders(ByteSequence name, int length) throws Exception {
         GetOption waiting =
                 GetOption.builder().isPrefix(true).withCountOnly(true).build();
         await(
-                length + " stand in line",
+                length + " contenders",
                 TIMEOUT,
                 () -> done(client.getKVClient().get(name.concat(bytes("/")), waiting))
                                 .getCount()

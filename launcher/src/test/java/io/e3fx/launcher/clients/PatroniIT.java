@@ -68,11 +68,11 @@ class PatroniIT {
         withPair("etcd", deployment -> {
             assertThat(lease(deployment.client()).value())
                     .contains(Bytes.of(deployment.one().name()));
-            keepsItsLeaderWhileOursIsKilled(deployment);
-            failsOverWhenItsLeaderIsKilled(deployment);
+            keepsPrimaryWhenEtcdLeaderIsKilled(deployment);
+            failsOverWhenPrimaryIsKilled(deployment);
             assertThat(lease(deployment.client()).value())
                     .contains(Bytes.of(deployment.two().name()));
-            takesTheOldLeaderBackAsAReplica(deployment);
+            oldPrimaryRejoinsAsReplica(deployment);
         });
     }
 
@@ -84,8 +84,8 @@ class PatroniIT {
     void idlePairFailsOverWithV3Api() throws Exception {
         withPair("etcd3", deployment -> {
             awaitIdle(deployment);
-            failsOverWhenItsLeaderIsKilled(deployment);
-            takesTheOldLeaderBackAsAReplica(deployment);
+            failsOverWhenPrimaryIsKilled(deployment);
+            oldPrimaryRejoinsAsReplica(deployment);
         });
     }
 
@@ -98,7 +98,7 @@ class PatroniIT {
         RangeRequest all =
                 RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
         try (var v3 = new V3Client(deployment.cluster().endpoints(), ClientOptions.defaults())) {
-            took("idle", ClusterFixture.TIMEOUT, () -> {
+            awaitTimed("idle", ClusterFixture.TIMEOUT, () -> {
                 List<ByteString> values = v3.calls().call(V3Method.RANGE, all).value().getKvsList().stream()
                         .map(KeyValue::getValue)
                         .toList();
@@ -108,7 +108,7 @@ class PatroniIT {
         }
     }
 
-    /** {@code section} is Patroni's name for the API in its configuration. */
+    /** Runs a scenario on a new primary and replica. {@code section} is {@code etcd} for v2 or {@code etcd3} for v3. */
     private void withPair(String section, Scenario scenario) throws Exception {
         assumeThat(PatroniNode.isInstalled())
                 .as("Patroni and PostgreSQL are not installed; Debian has them in patroni, postgresql")
@@ -137,19 +137,19 @@ class PatroniIT {
     private void bootstraps(Deployment deployment) throws Exception {
         PatroniNode one = deployment.one();
         one.start();
-        took("first leader", ClusterFixture.TIMEOUT, () -> leads(one, 1));
+        awaitTimed("first leader", ClusterFixture.TIMEOUT, () -> leads(one, 1));
         one.sql("create table written (row int primary key)");
         write(one);
         deployment.two().start();
-        took("replica streams", ClusterFixture.TIMEOUT, () -> streams(one, deployment.two()));
+        awaitTimed("replica streams", ClusterFixture.TIMEOUT, () -> streams(one, deployment.two()));
         awaitAllRowsOn(deployment.two());
     }
 
     /** The primary must keep its role and accept writes throughout the e3fx election and several lease renewals. */
-    private void keepsItsLeaderWhileOursIsKilled(Deployment deployment) throws Exception {
+    private void keepsPrimaryWhenEtcdLeaderIsKilled(Deployment deployment) throws Exception {
         String victim = ourLeader(deployment.client()).orElseThrow();
         deployment.cluster().commandReceiver().executeCommand(new ClusterCommand.Kill(victim));
-        took("our next leader", ClusterFixture.TIMEOUT, () -> {
+        awaitTimed("our next leader", ClusterFixture.TIMEOUT, () -> {
             write(deployment.one());
             return ourLeader(deployment.client())
                     .filter(name -> !name.equals(victim))
@@ -157,7 +157,7 @@ class PatroniIT {
         });
         for (int renewal = 1; renewal <= RENEWALS; renewal++) {
             long before = lease(deployment.client()).modRevision();
-            took("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
+            awaitTimed("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
                 write(deployment.one());
                 deployment
                         .one()
@@ -176,16 +176,16 @@ class PatroniIT {
         deployment.cluster().awaitReady(ClusterFixture.TIMEOUT);
     }
 
-    private void failsOverWhenItsLeaderIsKilled(Deployment deployment) throws Exception {
+    private void failsOverWhenPrimaryIsKilled(Deployment deployment) throws Exception {
         deployment.one().kill();
-        took("failover", FAILOVER_DEADLINE, () -> leads(deployment.two(), 2));
+        awaitTimed("failover", FAILOVER_DEADLINE, () -> leads(deployment.two(), 2));
         awaitAllRowsOn(deployment.two());
         write(deployment.two());
     }
 
-    private void takesTheOldLeaderBackAsAReplica(Deployment deployment) throws Exception {
+    private void oldPrimaryRejoinsAsReplica(Deployment deployment) throws Exception {
         deployment.one().start();
-        took(
+        awaitTimed(
                 "old leader is a replica",
                 ClusterFixture.TIMEOUT,
                 () -> deployment
@@ -254,7 +254,7 @@ class PatroniIT {
     }
 
     /** Waits for the condition and prints the elapsed time. */
-    private void took(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
+    private void awaitTimed(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         ClusterFixture.await(what, deadline, condition);
         long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();

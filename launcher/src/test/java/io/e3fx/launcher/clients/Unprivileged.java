@@ -34,7 +34,7 @@ record Unprivileged(Optional<String> user) {
         return all;
     }
 
-    /** Creates a directory for this user, and makes its ancestors accessible as far as necessary. */
+    /** Creates a directory for this user, and lets that user traverse its parent. */
     Path makeFolder(Path folder) throws IOException {
         Files.createDirectories(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));

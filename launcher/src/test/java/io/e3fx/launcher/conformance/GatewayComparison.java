@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Compares a response of the v3 JSON gateway with its recording. Confined to one thread. */
 final class GatewayComparison {
-    /** The fields that members add to the recorded responses of etcd 3.5. */
+    /** The etcd 3.6 fields that e3fx members send, and that the recordings of etcd 3.5 lack. */
     private static final Set<String> SINCE_3_6 = Set.of("body.dbSizeQuota", "body.hash_revision");
 
     private final Placeholders names;
@@ -34,7 +34,7 @@ final class GatewayComparison {
         JsonValue expect = step.field("expect").orElse(new JsonValue.Fields(new LinkedHashMap<>()));
         GatewayComparison comparison = new GatewayComparison(names, expect.is("partial"));
         switch (response) {
-            case ReplayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
+            case ReplayedResponse.None(String reason) -> comparison.add("no response: " + reason);
             case ReplayedResponse.Whole whole -> {
                 comparison.head(expect, whole.head());
                 comparison.body(expect, whole.text(), call);
@@ -67,7 +67,7 @@ final class GatewayComparison {
         header(name, expected instanceof JsonValue.Text(var text) ? text : "null", head);
     }
 
-    /** An expected value of {@code null} means that the header must be absent. */
+    /** An expected value of {@code "null"} means that the header must be absent. */
     private void header(String name, String expected, Head head) {
         String got = head.value(name);
         if (!(expected.equals("null") ? got.isEmpty() : names.matches(expected, got))) {
@@ -94,7 +94,7 @@ final class GatewayComparison {
                     new JsonValue.Elements(step.is("merge") ? merged(got) : got));
         }
         if (expect.field("closed").isPresent() && expect.is("closed") != response.closed()) {
-            add(response.closed() ? "the answer ended" : "the answer did not end");
+            add(response.closed() ? "the response ended" : "the answer did not end");
         }
     }
 

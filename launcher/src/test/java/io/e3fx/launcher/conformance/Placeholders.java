@@ -96,7 +96,7 @@ final class Placeholders {
                         .matches();
     }
 
-    /** Returns whether a number matches a placeholder. A remaining TTL may be one second less than expected. */
+    /** Returns whether a number matches a placeholder. A remaining TTL may be up to {@code slow} seconds too low. */
     boolean matchesNumber(String expected, String digits) {
         Matcher ttl = TTL.matcher(expected);
         if (!ttl.matches()) {
@@ -107,7 +107,7 @@ final class Placeholders {
         return maximum - slow <= got && got <= maximum;
     }
 
-    /** Whether a placeholder stands for a number only. */
+    /** Returns whether the placeholder matches only JSON numbers. */
     static boolean isNumeric(String expected) {
         return expected.matches("<(i([+-]\\d+)?|int|num|ttl:.*)>");
     }

@@ -52,7 +52,7 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
      * An HTTP request.
      *
      * @param node 0, 1, 2, {@code leader} or {@code follower}
-     * @param raw the literal request, or the parts of one
+     * @param raw the literal request; if present, the method, target, body and headers are ignored
      */
     record Call(
             String node,

@@ -172,7 +172,7 @@ final class RecordingPlayerTest {
                 change("header changed", HEALTH, r -> r.replace("; charset=utf-8", ""), "Content-Type"),
                 change("no JSON", PUT, r -> r.withParts("404 page not found\n"), "body"),
                 change("nothing", PUT, r -> r.withParts(), "body"),
-                change("broken off", PUT, r -> new Reply(r.status(), r.headers(), r.parts(), false), "answer"),
+                change("broken off", PUT, r -> new Reply(r.status(), r.headers(), r.parts(), false), "response"),
                 change("node missing", GET, r -> r.replace(GET_B, ""), "elements"),
                 change("order of nodes", GET, RecordingPlayerTest::swapNodes, "nodes[0]"),
                 change("empty nodes", GET, r -> r.replace("\"value\":\"2\"", "\"nodes\":[]"), "nodes[1]"),

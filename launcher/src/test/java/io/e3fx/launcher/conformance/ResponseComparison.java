@@ -43,7 +43,7 @@ final class ResponseComparison {
             JsonValue expect, ReplayedResponse response, List<String> alsoTracked, Placeholders names) {
         ResponseComparison comparison = new ResponseComparison(names);
         switch (response) {
-            case ReplayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
+            case ReplayedResponse.None(String reason) -> comparison.add("no response: " + reason);
             case ReplayedResponse.Whole whole -> {
                 comparison.head(expect, whole.head(), alsoTracked);
                 comparison.body(expect, whole);
@@ -120,7 +120,7 @@ final class ResponseComparison {
             }
         }
         if (expect.field("closed").isPresent() && expect.is("closed") != response.closed()) {
-            add(response.closed() ? "the answer ended" : "the answer did not end");
+            add(response.closed() ? "the response ended" : "the answer did not end");
         }
     }
 
@@ -137,7 +137,7 @@ final class ResponseComparison {
         }
     }
 
-    /** Go writes invalid UTF-8 as an escaped U+FFFD, which parses the same as the literal character. */
+    /** Unescapes U+FFFD, which Go writes in escaped form in place of invalid UTF-8. */
     private static String asWritten(String text) {
         return text.replace("\\ufffd", "\ufffd");
     }

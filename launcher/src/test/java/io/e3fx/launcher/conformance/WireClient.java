@@ -110,7 +110,7 @@ final class WireClient implements AutoCloseable {
         return bytes.toByteArray();
     }
 
-    /** The server may respond and close the connection before it has read the whole request. */
+    /** Tolerates a failed write, because the server may respond and close before it has read the whole request. */
     private void write(byte[] request) throws IOException {
         try {
             socket.getOutputStream().write(request);
@@ -178,7 +178,7 @@ final class WireClient implements AutoCloseable {
         left--;
         int octet = in.read();
         if (octet < 0) {
-            throw new EOFException("the answer breaks off");
+            throw new EOFException("truncated response");
         }
         if (left == 0 && framing == Framing.CHUNKS) {
             insideChunks = true;
@@ -186,7 +186,7 @@ final class WireClient implements AutoCloseable {
         return octet;
     }
 
-    /** A chunk's trailing CRLF may not arrive until the next chunk. */
+    /** Reads the next chunk's size. First skips the previous chunk's CRLF, which may arrive only now. */
     private void nextChunk() throws IOException {
         if (insideChunks) {
             line();

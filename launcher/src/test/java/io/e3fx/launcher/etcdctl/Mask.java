@@ -26,7 +26,7 @@ final class Mask {
 
     static ProgramOutcome of(ProgramOutcome outcome) {
         String out = JSON_NUMBER.matcher(outcome.out()).replaceAll("$1N");
-        // Our members send this field of etcd 3.6, which the older reference does not know.
+        // Drop this etcd 3.6 field, which e3fx members send and the older reference etcd does not.
         out = out.replaceAll(",\"dbSizeQuota\":[0-9]+", "");
         out = FIELD.matcher(out).replaceAll("$1N");
         out = STATUS.matcher(out).replaceAll("SIZE$1 TERM INDEX INDEX");

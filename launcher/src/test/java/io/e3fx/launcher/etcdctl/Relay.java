@@ -44,8 +44,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Ignores watches on all connections so far: the response to the last request of a program that has exited may still be in
-     * flight.
+     * Makes {@link #hasWatch} ignore all existing connections, because the response to the last request of a program
+     * that has exited may still be in flight.
      */
     void forgetWatches() throws Exception {
         if (front.isClosed()) {

@@ -14,12 +14,12 @@ final class ScriptComparison {
         OURS
     }
 
-    /** The remaining TTL depends on when it is read. */
+    /** Matches a remaining TTL, which is compared with a tolerance because it depends on the time of the read. */
     private static final Pattern TTL = Pattern.compile("(?:\\nTTL: |\"ttl\":|\"TTL\" : |remaining\\()([0-9]+)");
 
     private static final Pattern EXPIRATION = Pattern.compile("\"expiration\":\"[^\"]+\"");
 
-    /** A read may be delayed on a busy machine. */
+    /** How much two remaining TTLs may differ, because a busy machine may delay a read. */
     private static final int TTL_TOLERANCE_SECONDS = 10;
 
     private ScriptComparison() {}

@@ -1,6 +1,6 @@
 /**
  * Runs the same scripts with etcdctl and {@code e3fx ctl}, on etcd and on e3fx members. Output and exit statuses must
- * match. The scripts are in the resource directory of the same name.
+ * match. The scripts are in the resource directory {@code etcdctl}.
  */
 @NullMarked
 package io.e3fx.launcher.etcdctl;

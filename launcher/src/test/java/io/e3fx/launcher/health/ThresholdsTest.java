@@ -35,7 +35,7 @@ class ThresholdsTest {
     }
 
     @Test
-    void interpolatesWithinTheWindowAndStartsOverAfterRestart() {
+    void interpolatesP99AndDiscardsScrapesFromBeforeRestart() {
         scrape(fsyncs(900, 0, 0, 0));
         scrape(fsyncs(900, 0, 100, 0));
         assertThat(window.value(Signal.FSYNC).orElseThrow()).isBetween(1018.8, 1018.9);
@@ -75,7 +75,7 @@ class ThresholdsTest {
     }
 
     @Test
-    void measuresEachLinkSeparately() {
+    void measuresRoundTripPerPeerAndReportsTheSlowest() {
         scrape("");
         scrape("""
                 etcd_network_peer_round_trip_time_seconds_sum{To="a"} 0.5

@@ -71,8 +71,8 @@ class CrossSiteRequestsIT {
             new Sent("POST", "/e3fx/v1/admin/snapshot", TEXT, ""),
             new Sent("POST", "/version", TEXT, "x"));
 
-    private MemberProcesses usual;
-    private MemberProcesses opened;
+    private MemberProcesses defaultMember;
+    private MemberProcesses permissiveMember;
 
     /** A request; {@code headers} are whole lines. */
     private record Sent(String method, String target, String headers, String body) {
@@ -88,14 +88,14 @@ class CrossSiteRequestsIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        usual = MemberProcesses.start(folder.resolve("usual"), 1);
-        opened = MemberProcesses.start(
-                folder.resolve("opened"),
+        defaultMember = MemberProcesses.start(folder.resolve("defaultMember"), 1);
+        permissiveMember = MemberProcesses.start(
+                folder.resolve("permissiveMember"),
                 1,
                 "--cors=http://app.test",
                 "--host-whitelist=kv.test",
                 "--advertise-client-urls=http://member.test:2379");
-        for (MemberProcesses member : List.of(usual, opened)) {
+        for (MemberProcesses member : List.of(defaultMember, permissiveMember)) {
             Sent secret = new Sent("PUT", "/v2/keys/secret", FORM, "value=s");
             assertThat(response(member, secret, own(member)).status()).isEqualTo(201);
         }
@@ -103,8 +103,8 @@ class CrossSiteRequestsIT {
 
     @AfterAll
     void end() {
-        usual.close();
-        opened.close();
+        defaultMember.close();
+        permissiveMember.close();
     }
 
     @ParameterizedTest
@@ -119,8 +119,8 @@ class CrossSiteRequestsIT {
                 "Sec-Fetch-Site: same-site|Sec-Fetch-Mode: no-cors|Origin: http://localhost:8080",
             })
     void rejectsCrossSiteRequestsOnAllRoutes(String headers) throws Exception {
-        assertAllAreRejected(usual, all(), headers.replace("|", "\r\n"), 403);
-        assertAllAreRejected(opened, all(), headers.replace("|", "\r\n"), 403);
+        assertAllAreRejected(defaultMember, all(), headers.replace("|", "\r\n"), 403);
+        assertAllAreRejected(permissiveMember, all(), headers.replace("|", "\r\n"), 403);
     }
 
     @ParameterizedTest
@@ -135,24 +135,24 @@ class CrossSiteRequestsIT {
                 EVIL + "|Access-Control-Request-Method: PUT",
             })
     void rejectsCrossSiteWritesWithOnlyOriginHeader(String headers) throws Exception {
-        assertAllAreRejected(usual, WRITES, headers.replace("|", "\r\n"), 403);
-        assertAllAreRejected(opened, WRITES, headers.replace("|", "\r\n"), 403);
+        assertAllAreRejected(defaultMember, WRITES, headers.replace("|", "\r\n"), 403);
+        assertAllAreRejected(permissiveMember, WRITES, headers.replace("|", "\r\n"), 403);
     }
 
     @Test
     void ignoresRequestSmuggledInRejectedBody() throws Exception {
         String smuggled = "PUT /v2/keys/pwned?value=1 HTTP/1.1\r\nHost: localhost\r\n\r\n";
         Sent form = new Sent("POST", "/v2/keys/pwned", TEXT, smuggled + smuggled);
-        assertAllAreRejected(usual, List.of(form), "Sec-Fetch-Site: cross-site", 403);
-        assertAllAreRejected(usual, List.of(form), EVIL, 403);
+        assertAllAreRejected(defaultMember, List.of(form), "Sec-Fetch-Site: cross-site", 403);
+        assertAllAreRejected(defaultMember, List.of(form), EVIL, 403);
     }
 
     @Test
     void deniesCrossSitePreflight() throws Exception {
         Sent preflightRequest = new Sent("OPTIONS", "/v2/keys/pwned", "", "");
         String spec = EVIL + "\r\nAccess-Control-Request-Method: PUT\r\n";
-        assertAllAreRejected(usual, List.of(preflightRequest), spec + "Sec-Fetch-Site: cross-site", 403);
-        Response toOthers = response(opened, preflightRequest.with(EVIL), own(opened));
+        assertAllAreRejected(defaultMember, List.of(preflightRequest), spec + "Sec-Fetch-Site: cross-site", 403);
+        Response toOthers = response(permissiveMember, preflightRequest.with(EVIL), own(permissiveMember));
         assertThat(toOthers.headers()).doesNotContainKey("access-control-allow-origin");
     }
 
@@ -169,7 +169,7 @@ class CrossSiteRequestsIT {
                 "kv.test.evil.test",
             })
     void rejectsDnsRebindingOnAllRoutes(String host) throws Exception {
-        for (MemberProcesses member : List.of(usual, opened)) {
+        for (MemberProcesses member : List.of(defaultMember, permissiveMember)) {
             String name = host.formatted(port(member));
             String page = "Origin: http://" + name + "\r\nSec-Fetch-Site: same-origin";
             for (Sent sent : all()) {
@@ -191,14 +191,14 @@ class CrossSiteRequestsIT {
         "/v2/keys/pwned?value=1, 'localhost@evil.test', 400",
     })
     void rejectsConflictingHostNames(String target, String host, int status) throws Exception {
-        assertRejected(usual, new Sent("PUT", target, "", ""), host, status);
-        assertNothingIsWritten(usual);
+        assertRejected(defaultMember, new Sent("PUT", target, "", ""), host, status);
+        assertNothingIsWritten(defaultMember);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:%d", "localhost:%d", "[::1]:%d", "LOCALHOST", "myhost:%d"})
     void servesLocalClientsOnAllRoutes(String host) throws Exception {
-        for (MemberProcesses member : List.of(usual, opened)) {
+        for (MemberProcesses member : List.of(defaultMember, permissiveMember)) {
             String name = host.formatted(port(member));
             assertIsServed(member, name, "Accept: */*");
             assertIsServed(member, name, "Sec-Fetch-Site: none");
@@ -208,25 +208,28 @@ class CrossSiteRequestsIT {
 
     @Test
     void servesConfiguredHostsAndOrigins() throws Exception {
-        assertIsServed(opened, "kv.test", "Accept: */*");
-        assertIsServed(opened, "member.test:2379", "Accept: */*");
-        assertIsServed(opened, own(opened), "Sec-Fetch-Site: cross-site\r\nOrigin: http://app.test");
+        assertIsServed(permissiveMember, "kv.test", "Accept: */*");
+        assertIsServed(permissiveMember, "member.test:2379", "Accept: */*");
+        assertIsServed(
+                permissiveMember, own(permissiveMember), "Sec-Fetch-Site: cross-site\r\nOrigin: http://app.test");
         Sent preflightRequest = new Sent("OPTIONS", "/v2/keys/a", "", "");
-        Response leave = response(opened, preflightRequest.with("Origin: http://app.test"), own(opened));
-        assertThat(leave.status()).isEqualTo(200);
-        assertThat(leave.headers())
+        Response preflight =
+                response(permissiveMember, preflightRequest.with("Origin: http://app.test"), own(permissiveMember));
+        assertThat(preflight.status()).isEqualTo(200);
+        assertThat(preflight.headers())
                 .containsEntry("access-control-allow-origin", "http://app.test")
                 .containsEntry("access-control-allow-methods", "POST, GET, OPTIONS, PUT, DELETE");
-        assertRejected(usual, new Sent("GET", "/version", "", ""), "kv.test", 421);
+        assertRejected(defaultMember, new Sent("GET", "/version", "", ""), "kv.test", 421);
     }
 
     @Test
     void servesOptionsRequestAndReadWithOnlyOriginHeaderLikeEtcd() throws Exception {
-        Response options = response(usual, new Sent("OPTIONS", "/v2/keys", "", ""), own(usual));
+        Response options = response(defaultMember, new Sent("OPTIONS", "/v2/keys", "", ""), own(defaultMember));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");
         Sent read = new Sent("GET", "/v2/keys/secret", "", "");
-        assertThat(response(usual, read.with(EVIL), own(usual)).status()).isEqualTo(200);
+        assertThat(response(defaultMember, read.with(EVIL), own(defaultMember)).status())
+                .isEqualTo(200);
     }
 
     private static List<Sent> all() {

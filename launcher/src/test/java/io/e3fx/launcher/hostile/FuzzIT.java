@@ -49,7 +49,7 @@ class FuzzIT {
     /** The allowed heap growth. It covers the keys and the event history, at up to about 50 kB per entry. */
     private static final long MORE_HEAP_KILOBYTES = 96 << 10;
 
-    /** 384 MiB of heap, plus at most the same amount for the JVM, threads and buffers. */
+    /** The limit on resident memory: the heap in use, the JVM itself, threads and buffers. */
     private static final long MAX_RESIDENT_KILOBYTES = 768 << 10;
 
     /** The allowed number of new threads, because the pools of Jetty and the JVM may still grow to their limits. */

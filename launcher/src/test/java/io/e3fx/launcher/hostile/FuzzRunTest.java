@@ -37,7 +37,7 @@ class FuzzRunTest {
         assertThat(run.findings())
                 .isNotEmpty()
                 .allMatch(finding -> finding.startsWith("seed 42, request "))
-                .anyMatch(finding -> finding.contains(": an error of the server: HTTP/1.1 500"));
+                .anyMatch(finding -> finding.contains(": server error: HTTP/1.1 500"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param kind a label for failure reports
  * @param pieces the bytes, sent with a short pause between pieces
- * @param methods the method of each request, in order; also limits the number of responses
+ * @param methods the HTTP method of each request, in order; also limits the number of responses
  * @param contained text that the response must contain; empty to accept any response
  * @param ending how the client closes the connection
  */

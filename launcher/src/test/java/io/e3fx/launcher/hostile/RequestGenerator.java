@@ -292,7 +292,7 @@ final class RequestGenerator {
         };
     }
 
-    /** Returns a request that exceeds a size limit. Used rarely, because it is slow to send. */
+    /** Returns a request that exceeds a size limit. Most only declare a large body, because sending one is slow. */
     private FuzzedRequest oversized() {
         if (random.nextInt(200) > 0) {
             return raw(
@@ -318,7 +318,7 @@ final class RequestGenerator {
         return of("too much in chunks", List.of(bytes(chunked)), CloseMode.HALF_CLOSED);
     }
 
-    /** Each character up to 255 represents one byte. */
+    /** Encodes the request, and in one of five cases splits it at random positions. */
     private List<byte[]> pieces(String request) {
         byte[] all = bytes(request);
         if (all.length < 2 || random.nextInt(5) > 0) {

@@ -35,7 +35,8 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
     static ResponseCheck of(FuzzedRequest request, byte[] received) {
         List<String> findings = new ArrayList<>();
         if (request.isHttp2() && !startsWith(received, "HTTP/1")) {
-            return new ResponseCheck(List.of(), isOfFrames(received) ? List.of() : List.of("a frame breaks off"));
+            return new ResponseCheck(
+                    List.of(), hasOnlyCompleteFrames(received) ? List.of() : List.of("truncated frame"));
         }
         StrictResponses.All all;
         try {
@@ -44,13 +45,13 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
             return new ResponseCheck(List.of(), List.of(e.getMessage()));
         }
         if (all.isTruncated() && !request.mayWait()) {
-            findings.add("an answer breaks off");
+            findings.add("truncated response");
         }
         all.responses().forEach(response -> check(response, findings));
         if (!request.contained().isEmpty()
                 && all.responses().stream()
                         .noneMatch(response -> response.text().contains(request.contained()))) {
-            findings.add("not the answer to this request");
+            findings.add("not the response to this request");
         }
         return new ResponseCheck(all.responses(), findings);
     }
@@ -58,13 +59,13 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
     private static void check(Response response, List<String> findings) {
         String text = response.text();
         if (response.status() >= 500 && !isAllowed(response)) {
-            findings.add("an error of the server");
+            findings.add("server error");
         }
         if (response.status() >= 400 && !text.isEmpty() && !hasFormOfAnError(response.headers(), text)) {
-            findings.add("neither etcd's form of an error nor a plain text");
+            findings.add("error body is neither etcd JSON nor plain text");
         }
         if (text.contains("Exception") || text.contains("\tat ")) {
-            findings.add("tells of its inside");
+            findings.add("leaks internal details");
         }
     }
 
@@ -99,7 +100,7 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
     }
 
     /** Each HTTP/2 frame has a nine-byte header, whose first three bytes are the payload length. */
-    private static boolean isOfFrames(byte[] bytes) {
+    private static boolean hasOnlyCompleteFrames(byte[] bytes) {
         ByteBuffer left = ByteBuffer.wrap(bytes);
         while (left.remaining() >= 9) {
             int length = left.getInt(left.position()) >>> 8;

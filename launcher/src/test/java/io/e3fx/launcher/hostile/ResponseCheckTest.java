@@ -41,13 +41,13 @@ class ResponseCheckTest {
     @Test
     void detectsUnexpectedServerError() {
         String error = "{\"errorCode\":300,\"message\":\"Raft\",\"cause\":\"\",\"index\":7}\n";
-        assertThat(findings("500 Server Error", JSON, error)).containsExactly("an error of the server");
-        assertThat(findings("503 Service Unavailable", TEXT, "busy")).containsExactly("an error of the server");
+        assertThat(findings("500 Server Error", JSON, error)).containsExactly("server error");
+        assertThat(findings("503 Service Unavailable", TEXT, "busy")).containsExactly("server error");
     }
 
     @Test
     void detectsMalformedErrorBody() {
-        String what = "neither etcd's form of an error nor a plain text";
+        String what = "error body is neither etcd JSON nor plain text";
         assertThat(findings("400 Bad Request", "Content-Type: text/html\r\n", "<h1>Bad</h1>"))
                 .containsExactly(what);
         assertThat(findings("404 Not Found", JSON, NOT_FOUND.strip())).containsExactly(what);
@@ -60,7 +60,7 @@ class ResponseCheckTest {
     @Test
     void detectsLeakedStackTrace() {
         assertThat(findings("400 Bad Request", TEXT, "java.lang.NullPointerException"))
-                .containsExactly("tells of its inside");
+                .containsExactly("leaks internal details");
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class ResponseCheckTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n",
             })
     void allowsTruncatedResponseOnlyForWatches(String received) {
-        assertThat(of("PUT", received).findings()).containsExactly("an answer breaks off");
+        assertThat(of("PUT", received).findings()).containsExactly("truncated response");
         assertThat(ResponseCheck.of(request("GET", "/v2/keys?wait=true", ""), bytes(received)))
                 .isEqualTo(new ResponseCheck(List.of(), List.of()));
     }
@@ -106,10 +106,10 @@ class ResponseCheckTest {
                 .isEmpty();
         assertThat(ResponseCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes(received))
                         .findings())
-                .containsExactly("not the answer to this request");
+                .containsExactly("not the response to this request");
         assertThat(ResponseCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes(""))
                         .findings())
-                .containsExactly("not the answer to this request");
+                .containsExactly("not the response to this request");
     }
 
     @Test
@@ -139,7 +139,7 @@ class ResponseCheckTest {
                 "made", List.of(bytes(FuzzedRequest.PREFACE)), List.of("GET"), "", CloseMode.HALF_CLOSED);
         String frame = "\0\0\2\4\0\0\0\0\0ab";
         assertThat(ResponseCheck.of(request, bytes(frame + frame)).findings()).isEmpty();
-        assertThat(ResponseCheck.of(request, bytes(frame + "\0\0")).findings()).containsExactly("a frame breaks off");
+        assertThat(ResponseCheck.of(request, bytes(frame + "\0\0")).findings()).containsExactly("truncated frame");
     }
 
     private static ResponseCheck of(String method, String received) {

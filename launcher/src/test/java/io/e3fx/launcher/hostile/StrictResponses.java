@@ -68,7 +68,7 @@ final class StrictResponses {
         List<Response> responses = new ArrayList<>();
         while (reader.at < bytes.length) {
             if (responses.size() == methods.size()) {
-                throw new NotHttpException("more answers than requests");
+                throw new NotHttpException("more responses than requests");
             }
             try {
                 Response response = reader.response(methods.get(responses.size()));

@@ -56,7 +56,7 @@ record History(
     /** The member cancelled the watch. The revision is 0 if the reason is not a compaction. */
     record Cancelled(long compactRevision) implements Notification {}
 
-    /** A call that reveals something about a lease. */
+    /** A request that shows whether a lease existed, or that may have revoked it. */
     record LeaseCall(long lease, long startNanos, long endNanos, Kind kind, long ttlSeconds) {
         enum Kind {
             /** A grant or a renewal succeeded. */

@@ -239,7 +239,7 @@ final class Workload implements AutoCloseable {
         return new Request.Put(key, "v" + lastId.incrementAndGet(), lease);
     }
 
-    /** The pauses limit the request rate, so that the members have CPU time on a small machine. */
+    /** Repeats the step on its own thread, with random pauses that leave the members CPU time on a small machine. */
     private void repeat(SplittableRandom random, int maxPauseMillis, Consumer<SplittableRandom> step) {
         SplittableRandom own = random.split();
         clients.add(threads.submit(() -> {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays the transcript's curl commands in order against three real members. */
+/** Replays a transcript of curl commands, recorded on a three-member etcd cluster, against three e3fx members. */
 @Timeout(300)
 class TranscriptIT {
     /**

@@ -43,14 +43,14 @@ public final class StallMeter {
     private String where = "";
     private volatile boolean isStopped;
 
-    private StallMeter(Thread fxThread) {
-        this.fxThread = fxThread;
+    StallMeter() {
+        this.fxThread = fxThread();
         this.thread = Thread.ofPlatform().name("stall-meter").daemon().unstarted(this::measure);
     }
 
     /** Starts the meter, and returns once it is measuring. */
     public static StallMeter start() {
-        StallMeter meter = new StallMeter(fxThread());
+        StallMeter meter = new StallMeter();
         meter.thread.start();
         await(meter.started);
         return meter;
@@ -83,18 +83,24 @@ public final class StallMeter {
 
     private void measure() {
         while (!isStopped) {
-            long posted = System.nanoTime();
-            CountDownLatch taken = new CountDownLatch(1);
-            long[] ran = new long[1];
-            Platform.runLater(() -> {
-                ran[0] = System.nanoTime();
-                taken.countDown();
-            });
-            watch(taken);
-            record(ran[0] - posted);
+            long dueNanos = sample();
             started.countDown();
-            LockSupport.parkNanos(posted + PERIOD_NANOS - System.nanoTime());
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
         }
+    }
+
+    /** Takes one sample, and returns the {@link System#nanoTime} at which the next one is due. */
+    long sample() {
+        long posted = System.nanoTime();
+        CountDownLatch taken = new CountDownLatch(1);
+        long[] ran = new long[1];
+        Platform.runLater(() -> {
+            ran[0] = System.nanoTime();
+            taken.countDown();
+        });
+        watch(taken);
+        record(ran[0] - posted);
+        return posted + PERIOD_NANOS;
     }
 
     private void watch(CountDownLatch taken) {
@@ -114,14 +120,14 @@ public final class StallMeter {
         }
     }
 
-    private void record(long waitedNanos) {
+    private synchronized void record(long waitedNanos) {
         longestNanos = Math.max(longestNanos, waitedNanos);
         for (long left = waitedNanos; left > 0; left -= PERIOD_NANOS) {
             counts[(int) Math.min(left / BUCKET_NANOS, BUCKETS - 1)]++;
         }
     }
 
-    private Stalls stalls() {
+    synchronized Stalls stalls() {
         long samples = Arrays.stream(counts).sum();
         long above = samples / 1000;
         int place = BUCKETS - 1;

@@ -4,29 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import javafx.application.Platform;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(FxExtension.class)
+@Timeout(60)
 class StallMeterTest {
 
     private static final Duration STALL = Duration.ofMillis(200);
 
     @Test
-    void recordsStallWithCauseAndWeightsItByDuration() throws InterruptedException {
-        StallMeter meter = StallMeter.start();
-        CountDownLatch stalled = new CountDownLatch(1);
-        Platform.runLater(() -> {
-            keepBusy(STALL);
-            stalled.countDown();
-        });
-        stalled.await();
+    void recordsStallWithCauseAndWeightsItByDuration() {
+        StallMeter meter = new StallMeter();
+        Thread sampler = Thread.currentThread();
+        AtomicBoolean isBusy = new AtomicBoolean();
+        Platform.runLater(() -> keepBusy(isBusy, sampler));
+        await(isBusy::get);
+        long startNanos = System.nanoTime();
+        var _ = meter.sample();
         Stalls stalls = meter.stop();
 
-        assertThat(stalls.longest()).isBetween(STALL.dividedBy(2), STALL.plus(Duration.ofSeconds(5)));
+        assertThat(stalls.longest()).isBetween(STALL, Duration.ofNanos(System.nanoTime() - startNanos));
         // One 200 ms stall covers more than 0.1% of the run, so it shows in the 99.9th percentile.
         assertThat(stalls.percentile999()).isGreaterThan(STALL.dividedBy(2));
         assertThat(stalls.samples()).isGreaterThanOrEqualTo(STALL.toMillis() / 2);
@@ -37,18 +40,28 @@ class StallMeterTest {
     @Test
     void samplesIdleThreadEveryMillisecondWithoutStalls() {
         StallMeter meter = StallMeter.start();
-        long end = System.nanoTime() + Duration.ofMillis(200).toNanos();
-        while (System.nanoTime() < end) {
-            StallMeter.settle();
-        }
+        await(() -> meter.stalls().samples() > 50);
         Stalls stalls = meter.stop();
 
         assertThat(stalls.samples()).isGreaterThan(50);
         assertThat(stalls.percentile999()).isLessThanOrEqualTo(stalls.longest());
+
+        long startNanos = System.nanoTime();
+        assertThat(meter.sample() - 1_000_000).isBetween(startNanos, System.nanoTime());
     }
 
-    private static void keepBusy(Duration time) {
-        long end = System.nanoTime() + time.toNanos();
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted()).isFalse();
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private static void keepBusy(AtomicBoolean isBusy, Thread sampler) {
+        isBusy.set(true);
+        // The sampler waits without a timeout only after it has read this thread's stack.
+        await(() -> sampler.getState() == Thread.State.WAITING);
+        long end = System.nanoTime() + STALL.toNanos();
         while (System.nanoTime() < end) {
             LockSupport.parkNanos(end - System.nanoTime());
         }

@@ -47,12 +47,15 @@ public final class InMemoryNode implements AutoCloseable {
     /** The admin token. */
     public static final String TOKEN = "0123456789abcdef".repeat(4);
 
+    /** The default of a real member. */
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(7);
+
     private final WatchHub hub;
     private final InMemoryConsensus consensus;
     private final MemberCounters stats;
     private final InMemoryAdministration administration;
     private final Optional<FaultInjection> faults;
-    private final Readiness readiness = new Readiness(Duration.ofMillis(500));
+    private final Readiness readiness;
     private final ApiServer server;
 
     private InMemoryNode(
@@ -60,10 +63,12 @@ public final class InMemoryNode implements AutoCloseable {
             V2Api.Availability offer,
             ApiLimits limits,
             V2Limits v2Limits,
-            Optional<FaultInjection> faults) {
+            Optional<FaultInjection> faults,
+            Duration readinessTimeout) {
         Membership membership = Membership.initial(Map.of(NAME, PEER_URLS), "etcd-cluster");
         MemberId self = membership.members().getFirst().id();
         this.faults = faults;
+        readiness = new Readiness(readinessTimeout);
         InstantSource clock = InstantSource.system();
         Command<?> raised = new Command.RaiseFormat(DataFormat.TWO, clock.instant());
         State start = State.initial(membership).apply(raised).next();
@@ -119,7 +124,8 @@ public final class InMemoryNode implements AutoCloseable {
                 V2Api.Availability.SERVED,
                 limits,
                 v2Limits,
-                Optional.of(faultInjection())));
+                Optional.of(faultInjection()),
+                REQUEST_TIMEOUT));
     }
 
     public static InMemoryNode startWithoutV2() throws IOException {
@@ -127,8 +133,8 @@ public final class InMemoryNode implements AutoCloseable {
     }
 
     private static InMemoryNode start(ApiSettings settings, V2Api.Availability offer) throws IOException {
-        return started(
-                new InMemoryNode(settings, offer, ApiLimits.DEFAULT, V2Limits.DEFAULT, Optional.of(faultInjection())));
+        return started(new InMemoryNode(
+                settings, offer, ApiLimits.DEFAULT, V2Limits.DEFAULT, Optional.of(faultInjection()), REQUEST_TIMEOUT));
     }
 
     private static ApiSettings settings(int port, Optional<ServerTls> tls) {
@@ -139,30 +145,31 @@ public final class InMemoryNode implements AutoCloseable {
                 ApiSettings.Access.DEFAULT);
     }
 
+    /** The clock for peer faults stands still, so they never expire. */
     private static FaultInjection faultInjection() {
-        return new FaultInjection(
-                new Faults(System::nanoTime), new ClientFaults(), new ShiftedClock(InstantSource.system()));
+        return new FaultInjection(new Faults(() -> 0), new ClientFaults(), new ShiftedClock(InstantSource.system()));
     }
 
     /** Starts a member with fault injection disabled. */
     public static InMemoryNode startWithoutFaults() throws IOException {
-        return started(withoutFaults());
+        return started(withoutFaults(REQUEST_TIMEOUT));
     }
 
     /** Starts a member that has not caught up with its cluster, until {@link #ready}. */
-    public static InMemoryNode startBehind() throws IOException {
-        InMemoryNode node = withoutFaults();
+    public static InMemoryNode startBehind(Duration readinessTimeout) throws IOException {
+        InMemoryNode node = withoutFaults(readinessTimeout);
         node.server.start();
         return node;
     }
 
-    private static InMemoryNode withoutFaults() {
+    private static InMemoryNode withoutFaults(Duration readinessTimeout) {
         return new InMemoryNode(
                 settings(0, Optional.empty()),
                 V2Api.Availability.SERVED,
                 ApiLimits.DEFAULT,
                 V2Limits.DEFAULT,
-                Optional.empty());
+                Optional.empty(),
+                readinessTimeout);
     }
 
     public void ready() {

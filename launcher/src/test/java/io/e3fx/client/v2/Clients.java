@@ -1,9 +1,7 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.transport.Endpoint;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.e3fx.testkit.FreePorts;
 import java.net.URI;
 import java.util.List;
 
@@ -16,9 +14,7 @@ public final class Clients {
     }
 
     /** Returns an endpoint whose port is closed. */
-    public static Endpoint unreachable() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new Endpoint(URI.create("http://127.0.0.1:" + socket.getLocalPort()));
-        }
+    public static Endpoint unreachable() {
+        return new Endpoint(URI.create("http://127.0.0.1:" + FreePorts.next()));
     }
 }

@@ -324,7 +324,8 @@ class V2ClientTest {
     @Test
     void timesOutOnUnresponsiveMember() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(50));
+        ClientLimits limits =
+                ClientLimits.defaults().withTimeouts(ClientLimits.defaults().connectTimeout(), Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
                 V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
@@ -339,7 +340,12 @@ class V2ClientTest {
     void timesOutOnStalledBody() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits = new ClientLimits(
-                Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
+                ClientLimits.defaults().connectTimeout(),
+                ClientLimits.defaults().responseTimeout(),
+                Duration.ofMillis(50),
+                1 << 20,
+                1 << 20,
+                4000);
         try (FakeMember stopping = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "{\"action\":");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands on a detached cluster of three real members. */
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "what is ejected is run by a POSIX shell")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 @Tag("long")
 class DetachedIT {
 

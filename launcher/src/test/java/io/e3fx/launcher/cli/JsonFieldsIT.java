@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Across all cluster states, {@code --json} prints exactly the fields and types listed in docs/commands.md. */
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
 class JsonFieldsIT {
 
     @TempDir(factory = AwkwardFolder.class)

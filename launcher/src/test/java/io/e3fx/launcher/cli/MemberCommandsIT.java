@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the member commands on a running cluster. All tests share one cluster and leave it healthy. */
 @Tag("long")
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
 class MemberCommandsIT {
 
     /**

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code ./e3fx} script on an existing build, with a fake {@code java} that prints its arguments. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 @Timeout(60)
 class StartScriptTest {
     private static final String BUILD = "20260101000000-1";

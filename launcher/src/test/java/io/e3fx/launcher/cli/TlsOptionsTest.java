@@ -2,9 +2,8 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -30,10 +29,7 @@ class TlsOptionsTest {
                 "du --endpoints ADDRESS --cacert CA"
             })
     void addressWithoutSchemeUsesTlsIfTlsFilesAreGiven(String line) throws Exception {
-        String address;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + closed.getLocalPort();
-        }
+        String address = "127.0.0.1:" + FreePorts.next();
         String[] arguments = line.replace("ADDRESS", address).split(" ", -1);
         arguments[4] = anyCertificate().toString();
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests {@code e3fx up} as a separate process, with three real members. */
 @Tag("long")
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "processes are ended by signals in here")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class UpIT {
 
     private static final Duration ORPHANS_END = Duration.ofSeconds(5);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the size, port and host whitelist options of {@code up} with real members. */
 @Tag("long")
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a signal ends what a failed test leaves behind")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class UpSizesIT {
 
     @TempDir(factory = AwkwardFolder.class)

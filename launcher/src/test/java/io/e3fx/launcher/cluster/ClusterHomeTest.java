@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths in here are POSIX paths")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths")
 class ClusterHomeTest {
 
     private static final Path USER = Path.of("/home/u");

@@ -88,7 +88,7 @@ class DetachedClusterTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs the sleep command")
     void busyPortsOfDeadMemberBlockOnlyItsOwnStart() throws Exception {
         Process member = new ProcessBuilder("sleep", "60").start();
         MemberPorts taken = cluster.readStatus().layout().member("etcd2").ports();

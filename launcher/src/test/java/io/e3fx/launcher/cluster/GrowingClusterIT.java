@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes the membership of a cluster under load. */
 @Tag("long")
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "expects POSIX exit statuses")
 class GrowingClusterIT {
     /** Allows membership changes at once. By default, all members must first have been connected for five seconds. */
     private static final String NO_RECONFIG_CHECK = "--strict-reconfig-check=false";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Acknowledged writes survive when members are killed. */
 @Tag("long")
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the printed commands are for another shell")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class KilledMembersIT {
     private static final List<String> VICTIMS = List.of("etcd1", "etcd2");
 

@@ -101,7 +101,7 @@ class LocalClusterIT {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its printed command is for another shell")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void printedCommandRestartsKilledMemberWithItsData() throws Exception {
         startAll();
         MemberLayout victim = cluster.layout().members().get(1);
@@ -210,7 +210,7 @@ class LocalClusterIT {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
     void slowMemberNeitherBlocksReadinessNorCountsAsFailed() throws Exception {
         startAll();
         cluster.stop();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests membership changes under faults. */
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "expects POSIX exit statuses")
 @Tag("long")
 class MemberFaultsIT {
     private static final String NO_RECONFIG_CHECK = "--strict-reconfig-check=false";

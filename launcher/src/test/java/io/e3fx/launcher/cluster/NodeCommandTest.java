@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths in here are POSIX paths")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths")
 class NodeCommandTest {
 
     private static final Path DETACHED_MARKER = Path.of("stay");

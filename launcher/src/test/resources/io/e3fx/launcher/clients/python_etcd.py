@@ -256,7 +256,8 @@ def locks(player):
     two.release()
 
     brief = etcd.Lock(client, "brief")
-    show("brief lock", lambda: brief.acquire(lock_ttl=1))
+    show("brief lock", lambda: brief.acquire(lock_ttl=60))
+    client.write(brief.lock_key, brief.uuid, ttl=1)  # Shortened only now, so that it cannot expire during acquire.
     after = etcd.Lock(player.connect(player.urls[0]), "brief")
     show("lock after an expired one", lambda: after.acquire(lock_ttl=None))
     show("brief lock is lost", lambda: brief.is_acquired)

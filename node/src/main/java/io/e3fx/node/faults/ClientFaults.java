@@ -70,6 +70,11 @@ public final class ClientFaults {
                 .toList();
     }
 
+    /** The number of holds that have not ended. */
+    public int holds() {
+        return releases.size();
+    }
+
     /** Returns true if no fault is active. Cheap enough to call for every request. */
     public boolean isIdle() {
         return faults.isEmpty() && pendingCuts.get() == 0;

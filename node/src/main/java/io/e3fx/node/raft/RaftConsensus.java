@@ -50,6 +50,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
@@ -116,7 +117,14 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             InstantSource clock,
             TerminationListener terminationListener)
             throws IOException {
-        this(settings, limits(settings, maxRequestBytes), listener, measurements, clock, terminationListener);
+        this(
+                settings,
+                limits(settings, maxRequestBytes),
+                listener,
+                measurements,
+                clock,
+                System::nanoTime,
+                terminationListener);
     }
 
     /**
@@ -134,6 +142,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             StateListener listener,
             Measurements measurements,
             InstantSource clock,
+            LongSupplier leaseNanoTime,
             TerminationListener terminationListener)
             throws IOException {
         this.self = settings.self().member();
@@ -177,7 +186,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 limits.members(),
                 new MembershipMonitor.Parts(this, known, links, control, administration::transferLeadership, clock),
                 terminationListener);
-        this.lessor = new Lessor(this, clock, System::nanoTime);
+        this.lessor = new Lessor(this, clock, leaseNanoTime);
         this.leases = new LeaderLeases(
                 control::leader,
                 member -> member.equals(self) ? lessor : links.leases(member),

@@ -10,6 +10,7 @@ import io.e3fx.node.faults.Effect;
 import io.e3fx.node.faults.Fault;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.peer.PeerException.Reason;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,10 +49,8 @@ final class PeerLinkTest {
     private PeerLink link;
 
     @BeforeEach
-    void connect() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            url = new MemberUrl("http://127.0.0.1:" + free.getLocalPort());
-        }
+    void connect() {
+        url = new MemberUrl("http://127.0.0.1:" + FreePorts.next());
         network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MAX_BYTES);
         network.remember(MEMBER, url);
     }

@@ -53,6 +53,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -124,6 +125,9 @@ public final class RaftCluster implements AutoCloseable {
 
     /** The minimum election timeout, effective from each member's next start. */
     Duration election = Duration.ofMillis(300);
+
+    /** The clock for lease deadlines. Replace it before the first lease is granted. */
+    volatile LongSupplier leaseNanoTime = System::nanoTime;
 
     /** The snapshot from which the initial members bootstrap. */
     Optional<InitialSnapshot> initial = Optional.empty();
@@ -340,6 +344,7 @@ public final class RaftCluster implements AutoCloseable {
                 new Counting(id),
                 measured.computeIfAbsent(id, _ -> new CountedMeasurements()),
                 InstantSource.system(),
+                () -> leaseNanoTime.getAsLong(),
                 new TerminationRecorder(id));
         try {
             consensus.start();

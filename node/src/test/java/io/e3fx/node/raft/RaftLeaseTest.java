@@ -18,13 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests leases across leader changes, in real time. */
+/** Tests leases across leader changes. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftLeaseTest {
     private static final long LEASE = 7;
@@ -61,18 +62,23 @@ class RaftLeaseTest {
     @Test
     void leaseRenewedThroughFollowerExpiresOnlyWhenRenewalsEnd() throws Exception {
         MemberId follower = cluster.follower();
+        AtomicLong nanos = new AtomicLong(System.nanoTime());
+        cluster.leaseNanoTime = nanos::get;
         Duration ttl = Duration.ofSeconds(2);
         grant(follower, ttl);
         propose(follower, new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, LEASE, Set.of()));
-        long begin = System.nanoTime();
+        long begin = nanos.get();
         long lastRenewal = begin;
         while (lastRenewal - begin < ttl.multipliedBy(2).toNanos()) {
-            lastRenewal = System.nanoTime();
+            lastRenewal = nanos.addAndGet(ttl.toNanos() / 4);
             assertThat(renew(follower)).contains(ttl);
         }
 
-        RaftCluster.await("the lease is gone", () -> keys(follower) == 0);
-        assertThat(Duration.ofNanos(System.nanoTime() - lastRenewal)).isGreaterThanOrEqualTo(ttl);
+        RaftCluster.await("the lease is gone", () -> {
+            nanos.addAndGet(ttl.toNanos() / 500);
+            return keys(follower) == 0;
+        });
+        assertThat(Duration.ofNanos(nanos.get() - lastRenewal)).isGreaterThanOrEqualTo(ttl);
         assertThat(renew(follower)).isEmpty();
         assertThat(left(follower)).isEmpty();
     }

@@ -35,7 +35,7 @@ final class SecretFileTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void isReadableOnlyByOwner() throws IOException {
         Path file = folder.resolve("secret");
         Files.writeString(file, "an older one that everybody may read");

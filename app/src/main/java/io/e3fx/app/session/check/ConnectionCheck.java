@@ -55,7 +55,6 @@ public final class ConnectionCheck {
     private static final int NOT_FOUND = 404;
 
     private final ConnectionSettings access;
-    private final Duration stepLimit;
     private final TlsProbe probe;
     private final Consumer<? super CheckResult> progress;
     private CheckResult result = CheckResult.NOTHING;
@@ -70,19 +69,9 @@ public final class ConnectionCheck {
      * @param progress notified after each step, on the checking thread
      */
     public ConnectionCheck(ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress) {
-        this(access, clock, progress, STEP_LIMIT);
-    }
-
-    /** Creates a check with a custom connect and response timeout. */
-    ConnectionCheck(
-            ConnectionSettings access,
-            InstantSource clock,
-            Consumer<? super CheckResult> progress,
-            Duration stepLimit) {
-        this.stepLimit = stepLimit;
         this.access = access;
         this.endpoint = access.endpoints().getFirst();
-        this.probe = new TlsProbe(access, stepLimit, clock);
+        this.probe = new TlsProbe(access, STEP_LIMIT, clock);
         this.progress = progress;
     }
 
@@ -312,7 +301,7 @@ public final class ConnectionCheck {
     }
 
     private ClientLimits limits() {
-        return ClientLimits.defaults().withTimeouts(stepLimit, stepLimit);
+        return ClientLimits.defaults().withTimeouts(STEP_LIMIT, STEP_LIMIT);
     }
 
     /** Checks the v2 key API with a HEAD request, because the directory may hold a million keys. */

@@ -57,7 +57,7 @@ class DraggedFilesTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void draggedOutFileIsOwnerOnlyAndDeletedOnClose() throws Exception {
         files.write();
         files.release(false);

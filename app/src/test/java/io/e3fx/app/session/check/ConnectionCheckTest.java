@@ -13,11 +13,16 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.GrpcChannel;
+import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +39,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConnectionCheckTest {
 
-    private static final Duration LIMIT = Duration.ofMillis(700);
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     @TempDir
@@ -48,21 +51,6 @@ class ConnectionCheckTest {
 
     private final List<CheckResult> reported = new ArrayList<>();
     private HttpServer server;
-
-    /** Loads the HTTP and TLS classes of both sides, which would otherwise count against the first test's timeout. */
-    @BeforeAll
-    static void loadClasses(@TempDir Path folder) throws Exception {
-        ConnectionCheckTest fixture = new ConnectionCheckTest();
-        fixture.folder = folder;
-        KeyStore keys = fixture.keyStore("ip:127.0.0.1", 0, 10);
-        fixture.start(secure(keys, false));
-        try {
-            fixture.serve(Map.of());
-            var _ = new ConnectionCheck(fixture.trusting(keys), InstantSource.system(), _ -> {}).run();
-        } finally {
-            fixture.stop();
-        }
-    }
 
     @AfterEach
     void stop() {
@@ -81,10 +69,7 @@ class ConnectionCheckTest {
 
     @Test
     void closedPortFailsTcpStep() throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        int port = FreePorts.next();
         CheckResult result = check(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:" + port)));
         assertThat(result.failure()).contains(new ConnectionFinding.Refused("127.0.0.1:" + port));
     }
@@ -158,7 +143,8 @@ class ConnectionCheckTest {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, true));
         serve(Map.of());
-        assertThat(check(trusting(keys)).failure()).contains(new ConnectionFinding.ClientCertificate());
+        Environment patient = new Environment(Scheduler.SYSTEM, Optional.of(new PatientSockets()));
+        assertThat(check(trusting(keys).in(patient)).failure()).contains(new ConnectionFinding.ClientCertificate());
     }
 
     @Test
@@ -248,9 +234,32 @@ class ConnectionCheckTest {
                                                 "two", Endpoint.parse("0.0.0.0:1"), Endpoint.parse("127.0.0.1:1"))))));
     }
 
+    /** Keeps a socket's first read timeout, which the TLS step shortens while it waits for the server's rejection. */
+    private static final class PatientSockets implements Environment.Network {
+        @Override
+        public Socket connect(Endpoint member, Duration timeout) throws IOException {
+            return new Socket(member.host(), member.port()) {
+                @Override
+                public void setSoTimeout(int millis) throws SocketException {
+                    super.setSoTimeout(Math.max(millis, getSoTimeout()));
+                }
+            };
+        }
+
+        @Override
+        public HttpChannel http() {
+            throw new AssertionError("the TLS step passed");
+        }
+
+        @Override
+        public GrpcChannel grpc() {
+            throw new AssertionError("the TLS step passed");
+        }
+    }
+
     private CheckResult check(ConnectionSettings access) throws InterruptedException {
         reported.clear();
-        return new ConnectionCheck(access, InstantSource.system(), reported::add, LIMIT).run();
+        return new ConnectionCheck(access, InstantSource.system(), reported::add).run();
     }
 
     private void start(HttpServer made) {

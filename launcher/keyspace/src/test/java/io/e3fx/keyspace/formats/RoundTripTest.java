@@ -227,7 +227,7 @@ class RoundTripTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void folderExportIsPrivate(@TempDir Path home) throws Exception {
         Path folder = home.resolve("secrets");
         Exports.of(List.of(new FileEntry("default/db", "password")), FileFormat.FOLDER, '/')

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the commands report members that fail to start. */
 @Timeout(300)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a member that ends has another status there")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "expects POSIX exit statuses")
 @Tag("long")
 class FailedMemberIT {
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the completion scripts in the real shells. */
 @Timeout(60)
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it runs POSIX shells")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class CompletionTest {
 
     /** Scripts that print one completion candidate per line. The zsh script intercepts the completion functions. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths in here are POSIX paths")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths")
 class EjectionTest {
 
     private static final String AWKWARD = "/tmp/it's ü $HOME 50%\\";

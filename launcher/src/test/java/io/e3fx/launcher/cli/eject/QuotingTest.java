@@ -50,7 +50,7 @@ class QuotingTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void shellWordsRoundTrip() throws Exception {
         String line = WORDS.stream().map(Quoting::sh).collect(Collectors.joining(" "));
         Process script = new ProcessBuilder("/bin/sh").redirectErrorStream(true).start();

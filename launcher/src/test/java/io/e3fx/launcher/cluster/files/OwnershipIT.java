@@ -113,7 +113,7 @@ class OwnershipIT {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
     void pausedMemberDoesNotRespondUntilResumed() throws Exception {
         MemberLayout member = cluster.layout().member("etcd1");
         ClientLimits impatient = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));

@@ -140,7 +140,7 @@ class OwnerPortTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no such permissions")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void onlyTheUserCanReadTheSecret() throws Exception {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.commandPortFile())))
                 .isEqualTo("rw-------");

@@ -9,6 +9,7 @@ import io.e3fx.node.WireTest;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +33,9 @@ final class AdminFaultsWireTest extends WireTest {
         assertThat(shown.status()).isEqualTo(200);
         assertThat(shown.body())
                 .matches("\\{\"faults\":\\["
-                        + "\\{\"effect\":\"drop\",\"direction\":\"both\",\"remainingMillis\":5\\d{4}},"
-                        + "\\{\"effect\":\"refuse\",\"peer\":\"abc\",\"direction\":\"in\",\"remainingMillis\":5\\d{4}},"
-                        + "\\{\"effect\":\"delay\",\"delayMillis\":20,\"direction\":\"out\",\"remainingMillis\":\\d{1,3}}"
+                        + "\\{\"effect\":\"drop\",\"direction\":\"both\",\"remainingMillis\":60000},"
+                        + "\\{\"effect\":\"refuse\",\"peer\":\"abc\",\"direction\":\"in\",\"remainingMillis\":60000},"
+                        + "\\{\"effect\":\"delay\",\"delayMillis\":20,\"direction\":\"out\",\"remainingMillis\":1000}"
                         + "],\"clockShiftMillis\":0}");
         assertThat(request("DELETE", FAULTS).body()).isEqualTo(NONE);
         assertThat(node.faults().traffic().active()).isEmpty();
@@ -49,6 +50,7 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @Test
+    @Timeout(60)
     void v2ClientsFeelFaultsUntilHealed() throws IOException {
         request("POST", FAULTS + "?kind=lose-responses&prefix=/a/&lastingMillis=600000");
         request("POST", FAULTS + "?kind=stall-watches&prefix=/a/&lastingMillis=600000");
@@ -65,6 +67,8 @@ final class AdminFaultsWireTest extends WireTest {
                             .response()
                             .body())
                     .contains("/a/k");
+            // A response is held only after its write is visible.
+            await(() -> node.faults().clients().holds() == 3);
             request("DELETE", FAULTS + "?only=peers");
             assertThat(List.of(writer.isSilent(), watcher.isSilent(), reader.isSilent()))
                     .containsOnly(true);
@@ -91,10 +95,7 @@ final class AdminFaultsWireTest extends WireTest {
             assertThat(request("POST", FAULTS + "?kind=disconnect").body()).contains("client connections closed: 1");
             assertThat(watcher.isAtEnd()).isTrue();
             assertThat(monitor.send("GET", FAULTS, TOKEN).response().body()).contains("pastFaults");
-            while (node.hub().watchers() > 0) {
-                assertThat(Thread.interrupted()).isFalse();
-                LockSupport.parkNanos(1_000_000);
-            }
+            await(() -> node.hub().watchers() == 0);
         }
     }
 
@@ -151,6 +152,13 @@ final class AdminFaultsWireTest extends WireTest {
                 assertThat(response.body())
                         .isEqualTo("{\"message\":\"this member was started without --fault-injection\"}");
             }
+        }
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted()).isFalse();
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

@@ -3,10 +3,9 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -202,7 +201,7 @@ class CtlTest {
     }
 
     @Test
-    void unreachableClusterFailsWithStatus2() throws IOException {
+    void unreachableClusterFailsWithStatus2() {
         String first = unreachable();
         String second = unreachable();
 
@@ -218,7 +217,7 @@ class CtlTest {
     }
 
     @Test
-    void unreachableClusterWithNoSyncFailsWithStatus4() throws IOException {
+    void unreachableClusterWithNoSyncFailsWithStatus4() {
         assertThat(run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k")
                         .status())
                 .isEqualTo(4);
@@ -256,7 +255,7 @@ class CtlTest {
         Map<String, String> environment =
                 Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString());
 
-        assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
+        assertThat(CtlRun.v2("", environment, "ctl", "get", "/k").status()).isZero();
         assertThat(member.requests()).hasSize(2);
     }
 
@@ -300,12 +299,10 @@ class CtlTest {
     }
 
     private static CtlRun run(String input, String... arguments) {
-        return CtlRun.of(input, Map.of(), arguments);
+        return CtlRun.v2(input, Map.of(), arguments);
     }
 
-    private static String unreachable() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String unreachable() {
+        return "127.0.0.1:" + FreePorts.next();
     }
 }

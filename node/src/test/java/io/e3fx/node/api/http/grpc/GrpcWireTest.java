@@ -369,10 +369,15 @@ class GrpcWireTest {
     void closesStreamsWhenClientExceedsRateLimit() throws Exception {
         try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idle());
                 GrpcClient greedy = new GrpcClient(guarded.port())) {
+            var kept = talk(greedy, 1).getFirst();
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
                 call.cancel(); // Each cancellation sends a reset frame, which counts toward the rate limit.
             }
-            awaitClosed(guarded, 300);
+            // The status depends on whether the client reads the GOAWAY frame before the connection is reset.
+            assertThat(kept.end().isOk())
+                    .as("the stream that was not cancelled")
+                    .isFalse();
+            awaitClosed(guarded, 301);
         }
     }
 

@@ -133,7 +133,7 @@ public final class PeerLink implements AutoCloseable {
     }
 
     private void run() {
-        while (awaitTurn()) {
+        while (awaitNextAttempt()) {
             boolean hasResponded = false;
             try (PeerConnection wire = dialer.dial()) {
                 connected(wire);
@@ -148,8 +148,8 @@ public final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** Waits for the next attempt; false when the link is closed. */
-    private synchronized boolean awaitTurn() {
+    /** Waits until the next connection attempt is due. Returns false if the link is closed. */
+    private synchronized boolean awaitNextAttempt() {
         long end = System.nanoTime() + PAUSE.toNanos();
         while (state == State.FAILING && end - System.nanoTime() > 0) {
             try {
@@ -191,16 +191,14 @@ public final class PeerLink implements AutoCloseable {
         }
     }
 
-    private void lost(IOException reasonText, boolean retryImmediately) {
+    private void lost(IOException cause, boolean retryImmediately) {
         PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
-            reason = connection == null
-                    ? notSent(reasonText.toString())
-                    : new PeerException(Reason.LOST, "connection to " + name + " lost");
+            reason = pendingCallFailure(cause.toString());
             if (state != State.CLOSED) {
                 state = retryImmediately ? State.CONNECTING : State.FAILING;
-                failureMessage = reasonText.toString();
+                failureMessage = cause.toString();
             }
             failed = takeCalls();
         }
@@ -217,6 +215,13 @@ public final class PeerLink implements AutoCloseable {
         List<CompletableFuture<byte[]>> calls = List.copyOf(open.values());
         open.clear();
         return calls;
+    }
+
+    /** Returns the failure for the pending calls. If there is a connection, the peer may already have received them. */
+    private PeerException pendingCallFailure(String reasonText) {
+        return connection == null
+                ? notSent(reasonText)
+                : new PeerException(Reason.LOST, "connection to " + name + " lost");
     }
 
     private PeerException notSent(String reasonText) {
@@ -240,14 +245,16 @@ public final class PeerLink implements AutoCloseable {
 
     @Override
     public void close() {
+        PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
             state = State.CLOSED;
             failureMessage = "this member is stopping";
+            reason = pendingCallFailure(failureMessage);
             reconnect();
             notifyAll();
             failed = takeCalls();
         }
-        failed.forEach(response -> response.completeExceptionally(notSent("this member is stopping")));
+        failed.forEach(response -> response.completeExceptionally(reason));
     }
 }

@@ -146,6 +146,20 @@ final class PeerLinkTest {
     }
 
     @Test
+    void closeReportsSentCallAsLostAndLaterCallAsNotSent() throws Exception {
+        try (PeerServer _ = serve()) {
+            link = network.link(MEMBER);
+            CompletableFuture<byte[]> sent = link.call(NEVER, new byte[0]);
+            assertEchoes();
+
+            link.close();
+
+            assertFails(sent, Reason.LOST, "lost");
+            assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "stopping");
+        }
+    }
+
+    @Test
     void rejectionIncludesReason() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
@@ -191,9 +205,8 @@ final class PeerLinkTest {
         }
     }
 
-    /** The retry interval does not grow with the length of the outage. */
     @Test
-    void failsWhilePeerIsDownAndRecoversQuickly() throws Exception {
+    void callsFailWhilePeerIsDownAndSucceedOnceItIsBack() throws Exception {
         link = network.link(MEMBER);
         assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "Connection refused");
         assertThat(link.isReachable()).isFalse();

@@ -44,7 +44,7 @@ public final class InMemoryNode implements AutoCloseable {
     private static final String NAME = "default";
     private static final List<MemberUrl> PEER_URLS = List.of(new MemberUrl("http://localhost:2380"));
 
-    /** The admin token. */
+    /** The token that authorizes admin requests. */
     public static final String TOKEN = "0123456789abcdef".repeat(4);
 
     /** The default of a real member. */
@@ -155,7 +155,7 @@ public final class InMemoryNode implements AutoCloseable {
         return started(withoutFaults(REQUEST_TIMEOUT));
     }
 
-    /** Starts a member that has not caught up with its cluster, until {@link #ready}. */
+    /** Starts a member that behaves as if it were still catching up, until {@link #ready} is called. */
     public static InMemoryNode startBehind(Duration readinessTimeout) throws IOException {
         InMemoryNode node = withoutFaults(readinessTimeout);
         node.server.start();

@@ -26,7 +26,7 @@ class AppliedWaitsTest {
         assertThat(six).isCompletedWithValue(at(6));
         assertThat(eight).isNotDone();
 
-        // A snapshot skips indexes.
+        // Jump past the awaited index, as installing a snapshot does.
         waits.reached(at(20));
         assertThat(eight).isCompletedWithValue(at(20));
         assertThat(six).isCompletedWithValue(at(6));

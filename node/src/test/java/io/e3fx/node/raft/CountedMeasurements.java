@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Counts how often something was measured. */
+/** Counts the measurements that a member reports. */
 final class CountedMeasurements implements Measurements {
     final AtomicLong sent = new AtomicLong();
     final AtomicLong received = new AtomicLong();

@@ -3,6 +3,7 @@ package io.e3fx.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Applied;
@@ -315,7 +316,8 @@ class GroupCommitTest {
         Sent sent = leader.next();
         for (Origin other : List.of(
                 new Origin(SELF.member(), SELF.incarnation() - 1),
-                new Origin(ONE.members().getFirst().id(), 8))) {
+                new Origin(ONE.members().getFirst().id(), 8),
+                new Origin(new MemberId(42), SELF.incarnation()))) {
             commits.applied(new Batch(other, 1, List.of(set("x"))), List.of(new Command.NoResult()), leader.applied);
         }
         assertThat(a).isNotDone();
@@ -336,7 +338,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void ignoresSnapshotWithoutPendingBatch() throws Exception {
+    void keepsWaitingIfSnapshotDoesNotContainBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();

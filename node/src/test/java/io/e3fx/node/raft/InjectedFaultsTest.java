@@ -150,7 +150,7 @@ final class InjectedFaultsTest {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();
-        // Drop the transfer request. After the fault is cleared, the next call breaks the connection, which leaves the
+        // Drop the transfer request. Clearing the fault then breaks the connection, which leaves the
         // outcome of the transfer unknown.
         begin(contacted, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
         CompletableFuture<Leadership> transfer =

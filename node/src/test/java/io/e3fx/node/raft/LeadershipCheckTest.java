@@ -74,7 +74,7 @@ class LeadershipCheckTest {
         assertUncertain(proof);
     }
 
-    /** The member may have voted from a different data directory. */
+    /** A voter that has lost its registered data directory may have forgotten a later term. */
     @Test
     void ignoresVoterWithDifferentDataDirectory() {
         CompletableFuture<Void> proof = confirm();
@@ -85,7 +85,7 @@ class LeadershipCheckTest {
         assertUncertain(proof);
     }
 
-    /** This happens when an address points to the wrong member. */
+    /** The wrong member responds if a voter's peer URL points to another member. */
     @Test
     void ignoresResponseFromWrongMember() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());
@@ -179,7 +179,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void probesOtherVotersWhenTheLastMajorityDisagrees() {
+    void queriesOtherVotersIfVoterOfPreviousMajorityHasLaterTerm() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
         reply(C, TERM + 1);

@@ -86,7 +86,7 @@ class LostLogTest {
     }
 
     @Test
-    void rejectsEmptiedClosedFile() throws Exception {
+    void rejectsClosedSegmentThatWasEmptied() throws Exception {
         cluster.stop(id);
         Path firstTerm = openFile();
         assertStartsWith("/first");

@@ -110,7 +110,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void manualSnapshotMatchesState() throws Exception {
+    void manualSnapshotIncludesAppliedWrites() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();

@@ -72,7 +72,7 @@ public final class RaftCluster implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Uses small log segments, so that snapshots actually cause a purge. */
+    /** Limits that are small enough for a snapshot to cause a log purge in a short test. */
     private static final RaftLimits LIMITS = new RaftLimits(
             512,
             1 << 18,
@@ -150,8 +150,8 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a cluster that keeps its first leader and term, because its election timeout is longer than a test. With the
-     * default, a pause of the JVM deposes the leader, even of a single member.
+     * Returns a cluster that keeps its first leader and term, because its election timeout is longer than a test. With
+     * the default, a pause of the JVM deposes the leader, even of a single member.
      */
     public static RaftCluster withStableLeader(Path folder, int members, long snapshotEntries) throws IOException {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
@@ -246,7 +246,7 @@ public final class RaftCluster implements AutoCloseable {
         return member(id).division();
     }
 
-    /** The voters, as a member sees them. */
+    /** Returns the voters as seen by the member {@code id}. */
     Set<MemberId> voters(MemberId id) {
         return division(id).getRaftConf().getCurrentPeers().stream()
                 .map(peer -> RatisPeers.memberId(peer.getId()).orElseThrow())

@@ -47,7 +47,7 @@ class RaftConsensusTest {
             cluster.stop(id);
             cluster.start(id);
             cluster.set(id, "/b", "2");
-            assertThat(valueOf(cluster, id, "/a")).isTrue();
+            assertThat(hasKey(cluster, id, "/a")).isTrue();
             assertThat(cluster.member(id).applied().state().v2().store().etcdIndex())
                     .isEqualTo(before.state().v2().store().etcdIndex() + 1);
             assertThat(cluster.failures).isEmpty();
@@ -77,7 +77,7 @@ class RaftConsensusTest {
                 Committed<KeyOutcome> committed = cluster.set(id, "/from/" + id, "x");
                 assertThat(committed.applied().state().v2().store().get(KeyPath.of("/from/" + id)))
                         .isInstanceOf(Lookup.Found.class);
-                assertThat(valueOf(cluster, id, "/from/" + id)).isTrue();
+                assertThat(hasKey(cluster, id, "/from/" + id)).isTrue();
             }
             cluster.awaitSameState();
             assertThat(cluster.failures).isEmpty();
@@ -138,8 +138,8 @@ class RaftConsensusTest {
             cluster.set(cluster.follower(), "/without", "2");
             cluster.start(leader);
             cluster.set(leader, "/after", "3");
-            assertThat(valueOf(cluster, leader, "/before")).isTrue();
-            assertThat(valueOf(cluster, leader, "/without")).isTrue();
+            assertThat(hasKey(cluster, leader, "/before")).isTrue();
+            assertThat(hasKey(cluster, leader, "/without")).isTrue();
             cluster.awaitSameState();
         }
     }
@@ -330,7 +330,7 @@ class RaftConsensusTest {
         }
     }
 
-    private static boolean valueOf(RaftCluster cluster, MemberId at, String key) {
+    private static boolean hasKey(RaftCluster cluster, MemberId at, String key) {
         return cluster.member(at).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
     }
 }

@@ -97,7 +97,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void neverCommitsBatchThatDeposedLeaderRejected() throws Exception {
+    void neverCommitsWriteThatWasReportedAsNotCommitted() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -171,7 +171,7 @@ class RaftFaultTest {
             cluster.startAll();
             MemberId id = cluster.leader();
             cluster.set(id, "/a", "1");
-            // The open segment still accepts entries, but the next one cannot be created.
+            // Put dangling symbolic links at all possible names of the next segment, so that it cannot be created.
             for (int raftIndex = 1; raftIndex < 200; raftIndex++) {
                 Files.createSymbolicLink(
                         openFile(id).resolveSibling("log_inprogress_" + raftIndex),
@@ -238,7 +238,7 @@ class RaftFaultTest {
         try {
             future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (Exception e) {
-            // The test looks at the outcome later.
+            // Ignore the failure here; the caller checks the future's outcome later.
         }
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests adding, moving and removing members, and the resulting Ratis voter changes. */
+/** Tests adding and removing members, changing their peer URLs, and the resulting Ratis voter changes. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftMembershipTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
@@ -290,7 +290,7 @@ class RaftMembershipTest {
     }
 
     /**
-     * Without the saved URLs, a restarted member would dial a moved peer's old address, and the two might never
+     * Without the saved URLs, a restarted member would dial its peer's old address, and the two might never
      * connect.
      */
     @Test

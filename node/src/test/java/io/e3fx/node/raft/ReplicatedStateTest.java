@@ -32,7 +32,7 @@ class ReplicatedStateTest {
 
     private final List<String> failures = new ArrayList<>();
 
-    /** Stopping is safer than diverging from the other members. */
+    /** A member that continued after skipping an entry would diverge from the other members. */
     @Test
     void skippedEntryIsFatal(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);

@@ -24,7 +24,7 @@ class SharedCallTest {
     private final SharedCall<Applied> barriers = new SharedCall<>(this::begin);
 
     @Test
-    void readReturnsStateOfItsBarrier() {
+    void callReturnsResponseOfItsRequest() {
         CompletableFuture<Applied> read = barriers.call();
         assertThat(read).isNotDone();
         started.remove().complete(APPLIED);
@@ -32,7 +32,7 @@ class SharedCallTest {
     }
 
     @Test
-    void readsDuringBarrierShareNextBarrier() {
+    void callsDuringRequestShareNextRequest() {
         CompletableFuture<Applied> first = barriers.call();
         CompletableFuture<Applied> running = started.remove();
         CompletableFuture<Applied> second = barriers.call();
@@ -52,7 +52,7 @@ class SharedCallTest {
     }
 
     @Test
-    void failedBarrierFailsOnlyItsReads() {
+    void failedRequestFailsOnlyItsCalls() {
         CompletableFuture<Applied> first = barriers.call();
         CompletableFuture<Applied> second = barriers.call();
 
@@ -66,7 +66,7 @@ class SharedCallTest {
     }
 
     @Test
-    void failsReadsIfBarrierCannotStart() {
+    void callFailsIfRequestCannotStart() {
         AtomicInteger tries = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {
             if (tries.incrementAndGet() == 1) {
@@ -79,9 +79,9 @@ class SharedCallTest {
         assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
-    /** For example, a library may run out of off-heap memory. */
+    /** A request can throw an {@link Error}, for example if a library runs out of off-heap memory. */
     @Test
-    void errorThrownByBarrierFailsOnlyItsReads() {
+    void errorThrownByRequestFailsOnlyItsCalls() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {
@@ -102,9 +102,9 @@ class SharedCallTest {
         assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
-    /** Each completed read starts the next read, all on one thread. */
+    /** Each completed call starts the next call, all on one thread. */
     @Test
-    void synchronousBarriersDoNotOverflowStack() {
+    void synchronousResponsesDoNotOverflowStack() {
         AtomicInteger done = new AtomicInteger();
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger requested = new AtomicInteger();

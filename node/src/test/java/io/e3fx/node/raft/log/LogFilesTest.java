@@ -105,7 +105,7 @@ class LogFilesTest {
     }
 
     @Test
-    void countsEntriesInOpenSegment() throws Exception {
+    void deletesOpenSegmentOnlyIfItsEntriesEndBeforeSnapshot() throws Exception {
         log("log_0-9");
         ByteBuffer content = ByteBuffer.allocate(1000).put(HEADER);
         for (byte entry = 1; entry <= 3; entry++) {

@@ -124,9 +124,9 @@ class RaftLogTailTest {
         }
     }
 
-    /** Disks write the pages of a file in any order. */
+    /** Disks write pages in any order, so a power failure can leave a zeroed page inside the last record. */
     @Test
-    void truncatesLastRecordWithHole() throws Exception {
+    void truncatesLastRecordWithZeroedPage() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path appliedIndex = wal(id).resolveSibling("applied-index");
@@ -146,9 +146,9 @@ class RaftLogTailTest {
         }
     }
 
-    /** The records after the hole may have been acknowledged. */
+    /** The log must not be truncated, because the records after the zeroed page may have been acknowledged. */
     @Test
-    void reportsHoleBeforeValidRecordsAsCorruption() throws Exception {
+    void reportsZeroedPageBeforeValidRecordsAsCorruption() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.awaitNewestFormat();
@@ -173,7 +173,7 @@ class RaftLogTailTest {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             cluster.start(id);
-            // A new term starts a new segment.
+            // The restart begins a new term, so Ratis closes the first segment and writes to a new segment.
             cluster.set(id, "/after", "1");
             cluster.stop(id);
             Path closed = openFile().resolveSibling(closedFile());
@@ -193,7 +193,7 @@ class RaftLogTailTest {
             long raftIndex = cluster.set(id, "/k", "value").applied().raftIndex();
             cluster.stop(id);
             Path file = openFile();
-            // The first entry has index 0.
+            // The count exceeds the last index, because the first entry has index 0.
             assertThat(RaftLogTail.entries(file).orElseThrow()).isGreaterThan(raftIndex);
             flip(file, endOf(file) - 6);
             assertThat(RaftLogTail.entries(file)).isEmpty();

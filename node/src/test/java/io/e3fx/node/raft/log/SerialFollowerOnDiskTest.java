@@ -113,9 +113,9 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** Sends a late chunk from a deposed leader, and a non-final chunk. */
+    /** Sends a final and a non-final snapshot chunk, both from a leader of an earlier term. */
     @Test
-    void incompleteSnapshotDoesNotChangeConfiguration(@TempDir Path folder) throws Exception {
+    void snapshotFromDeposedLeaderDoesNotChangeConfiguration(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(2, RaftLog.INVALID_LOG_INDEX, List.of(leader.configuration(2, 0)))
@@ -134,8 +134,8 @@ class SerialFollowerOnDiskTest {
     }
 
     /**
-     * This happens if the leader changes while a member catches up, and the new leader has purged the entries before
-     * its snapshot.
+     * A member receives a snapshot that its log already covers if the leader changes while the member catches up, and
+     * the new leader has purged the entries before its snapshot.
      */
     @Test
     void skipsSnapshotCoveredByLog(@TempDir Path folder) throws Exception {

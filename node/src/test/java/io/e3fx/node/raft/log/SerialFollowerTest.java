@@ -278,7 +278,7 @@ class SerialFollowerTest {
                 .build();
     }
 
-    /** Ratis drops the pending appends without a response. */
+    /** Without {@link SerialFollower}, Ratis would drop the pending appends without a response. */
     @Test
     void installedSnapshotFailsPendingAppends() throws Exception {
         inFlight();

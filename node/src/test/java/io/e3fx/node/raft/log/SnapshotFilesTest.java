@@ -248,7 +248,7 @@ class SnapshotFilesTest {
         assertThat(files.getTmpDir().list()).hasSize(1);
     }
 
-    /** Ratis's log appenders query the newest snapshot on every iteration. */
+    /** The cache is needed because Ratis's log appenders query the newest snapshot on every iteration. */
     @Test
     void cachesNewestSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);

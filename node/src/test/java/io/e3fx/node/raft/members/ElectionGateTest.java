@@ -20,7 +20,7 @@ class ElectionGateTest {
     private boolean isRejecting;
 
     @Test
-    void neverPausesElectionsOnInitialMember() {
+    void doesNotPauseElectionsWhileInitialMemberIsVoter() {
         ElectionGate gate = gate(Position.OPEN);
         gate.tick();
         configuration = configuration(false, SELF, OTHER);

@@ -51,7 +51,7 @@ class HandshakesTest {
             () -> nanos);
 
     @Test
-    void callsEveryPeerWithOneCallInFlight() {
+    void keepsOneHandshakeInFlightPerPeer() {
         tick();
         assertThat(sent).extracting(Handshake::to).containsExactlyInAnyOrder(OTHER, THIRD);
         assertThat(sent.getFirst().from()).isEqualTo(SELF);
@@ -122,7 +122,7 @@ class HandshakesTest {
     }
 
     @Test
-    void callsBackAtNormalIntervalIfPeerHasAcceptedThisMember() {
+    void doesNotCallBackEarlyIfPeerHasAcceptedThisMember() {
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();

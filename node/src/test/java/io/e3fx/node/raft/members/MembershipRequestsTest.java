@@ -59,7 +59,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void detectsMemberThatHasJustStopped() {
+    void rejectsAddIfMemberHasJustStopped() {
         FakeConsensus consensus = healthy(3);
         connections.lostOnRequest.add(consensus.id(2));
         assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
@@ -141,7 +141,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void removesUnstartedMemberUnconditionally() {
+    void allowsRemovalOfUnstartedMember() {
         FakeConsensus consensus = healthy(3);
         consensus.apply(add(NEW));
         assertWaiting(strict(consensus).request(remove(NEW)));

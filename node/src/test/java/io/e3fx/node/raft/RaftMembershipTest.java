@@ -399,9 +399,6 @@ class RaftMembershipTest {
             cluster.stop(leader);
             List<MemberId> rest = new ArrayList<>(cluster.ids());
             rest.remove(removed);
-            RaftCluster.await(
-                    "the voter is removed, or its removal is pending",
-                    () -> !cluster.alive().isEmpty());
             cluster.start(leader);
             cluster.awaitVoters(rest.toArray(MemberId[]::new));
             RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));

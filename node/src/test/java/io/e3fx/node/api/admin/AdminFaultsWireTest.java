@@ -51,7 +51,7 @@ final class AdminFaultsWireTest extends WireTest {
 
     @Test
     @Timeout(60)
-    void v2ClientsFeelFaultsUntilHealed() throws IOException {
+    void faultsAffectV2ClientsUntilCleared() throws IOException {
         request("POST", FAULTS + "?kind=lose-responses&prefix=/a/&lastingMillis=600000");
         request("POST", FAULTS + "?kind=stall-watches&prefix=/a/&lastingMillis=600000");
         request("POST", FAULTS + "?kind=delay&prefix=/slow&delayMillis=60000&lastingMillis=600000");

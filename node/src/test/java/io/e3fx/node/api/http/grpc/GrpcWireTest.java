@@ -74,7 +74,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void deliversAsynchronousResponse() throws Exception {
+    void deliversAsynchronousResponseAfterIdleTimeout() throws Exception {
         Duration idle = Duration.ofSeconds(1);
         try (EchoServer impatient = new EchoServer(1_000, idle);
                 GrpcClient patient = new GrpcClient(impatient.port())) {
@@ -188,7 +188,7 @@ class GrpcWireTest {
         }
     }
 
-    /** The responses exceed the socket buffers. */
+    /** The responses are together larger than the socket buffers, so the server has to wait for the client. */
     @Test
     void deliversAllResponsesToClientThatStartsReadingLate() throws Exception {
         int calls = 4_000;

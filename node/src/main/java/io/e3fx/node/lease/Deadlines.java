@@ -79,6 +79,12 @@ final class Deadlines {
         return isRunning;
     }
 
+    /** Discards all deadlines, so that each lease's timer restarts when the lease is next seen. */
+    synchronized void clear() {
+        byLease.clear();
+        seenStarts = 0;
+    }
+
     /** Returns the remaining TTL, which is never negative. */
     synchronized Duration remaining(V3Leases leases, V3Lease lease) {
         long now = now();

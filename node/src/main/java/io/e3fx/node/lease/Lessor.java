@@ -8,6 +8,7 @@ import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Leases;
+import io.e3fx.node.v3.V3Outcome;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.time.Duration;
@@ -119,6 +120,10 @@ public final class Lessor implements LeaseTimes {
         }
         proposed = propose(new V3Request.LeaseRestart()).thenAccept(committed -> {
             if (committed.applied().raftTerm() == newTerm) {
+                if (committed.outcome() instanceof V3Outcome.Rejected<?>) {
+                    // A CORRUPT alarm rejects the restart, but clients may have renewed leases on another leader.
+                    deadlines.clear();
+                }
                 term = newTerm;
             }
         });

@@ -98,6 +98,27 @@ class LessorTest {
     }
 
     @Test
+    void leaderElectedDuringCorruptAlarmDiscardsItsOldDeadlines() {
+        Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
+        next.tick();
+        consensus.fail();
+        apply(new V3Request.Arm(new Alarm(1, Alarm.Kind.CORRUPT)));
+        nanos += TTL.toNanos();
+        assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
+
+        next.tick();
+        consensus.commit();
+        apply(new V3Request.Disarm(1, Alarm.Kind.CORRUPT));
+        next.tick();
+        assertThat(consensus.waiting).as("expirations before the TTL").isEmpty();
+
+        nanos += TTL.toNanos();
+        next.tick();
+        consensus.commit();
+        assertThat(next.remaining(1)).isCompletedWithValue(Optional.empty());
+    }
+
+    @Test
     void nonLeaderProposesNothing() {
         consensus.member.loseLeader();
         advance(TTL);

@@ -15,10 +15,13 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Versioned;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
@@ -26,6 +29,7 @@ import io.e3fx.client.v2.V2Error;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v2.V2Response;
+import io.e3fx.keyspace.destination.tree.TreeSource;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
 @AnalyzeClasses(
@@ -149,7 +153,7 @@ class ModelArchitectureTest {
     static final ArchRule flatCodeUsesOnlyEntries = noClasses()
             .that()
             .resideInAnyPackage("..client.v3.range", "..keyspace.formats..", "..app.keys.drafts")
-            .or(named("PathRead|Planner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
+            .or(named("PathRead|TreePlanner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
             .or(named("Plan|FlatDestination|MutationRun|TxnPart"))
             .should()
             .dependOnClassesThat()
@@ -168,16 +172,20 @@ class ModelArchitectureTest {
     @ArchTest
     static final ArchRule flatCodeIdentifiesKeysByTheirBytes = noClasses()
             .that()
-            .resideInAnyPackage("..client.v3..", "io.e3fx.keyspace..")
+            .resideInAnyPackage("..client.v3..", "..client.cluster", "io.e3fx.keyspace..")
             .and()
             .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
-            // These classes serve the tree's reads and watches.
-            .and(not(named("V3Client|V3Tree")))
-            // These classes translate a selection in the tree into keys.
-            .and(not(named("Transfer|Planner|PlanSource|DeleteCount|TtlRun")))
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(TreePath.class, KeyNode.class, KeyRow.class);
+            .belongToAnyOf(
+                    TreePath.class,
+                    KeyNode.class,
+                    KeyRow.class,
+                    Subtree.class,
+                    TreeSource.class,
+                    Walk.class,
+                    Watch.class,
+                    Event.class);
 
     @ArchTest
     static final ArchRule keyspacePackagesHaveNoCycles =

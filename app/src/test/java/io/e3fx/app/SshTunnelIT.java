@@ -197,7 +197,7 @@ class SshTunnelIT {
                 ClusterClient client = client(api, "http://etcd.invalid:" + plain.port(), resolving)) {
             assertThat(tunnel.open()).isEmpty();
             var _ = Writes.applied(client, create("/through/a"));
-            assertThat(client.exists(TreePath.of("/through")).value()).isTrue();
+            assertThat(client.exists(TreePath.of("/through").range()).value()).isTrue();
         }
     }
 

@@ -68,9 +68,10 @@ class ArchitectureTest {
             transport:
             tree: . kv
             v2: . auth cluster http kv transport tree
-            v3: . auth cluster http kv lease maintenance transport tree v3.range v3.rpc v3.tree
+            v3: . auth cluster http kv lease maintenance transport tree v3.kv v3.range v3.rpc v3.tree
+            v3.kv: . http kv lease transport tree v3.range v3.rpc
             v3.range: . kv transport v3.rpc
-            v3.tree: . kv transport tree v3.range v3.rpc
+            v3.tree: . kv transport tree v3.kv v3.range v3.rpc
             v3.rpc: . auth http kv transport
             """);
 

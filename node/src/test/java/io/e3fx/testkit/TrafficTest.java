@@ -84,6 +84,6 @@ class TrafficTest {
 
     private boolean isApplied() throws Exception {
         kit.clock().settle();
-        return client.exists(TreePath.of("/dir")).value();
+        return client.exists(TreePath.of("/dir").range()).value();
     }
 }

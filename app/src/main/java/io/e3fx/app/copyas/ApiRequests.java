@@ -10,7 +10,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v3.KeyCalls;
+import io.e3fx.client.v3.kv.KeyCalls;
 import java.util.Optional;
 
 /** Builds the v2 or v3 requests for key operations, for display by {@link RequestText}. */

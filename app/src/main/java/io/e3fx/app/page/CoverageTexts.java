@@ -1,7 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.kv.KeyHistory.Coverage;
 
 /** Describes how much of the history was searched. */
 public final class CoverageTexts {

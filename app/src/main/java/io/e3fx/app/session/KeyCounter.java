@@ -67,7 +67,7 @@ public final class KeyCounter {
      */
     private void probe() throws EtcdException, InterruptedException {
         Instant start = clock.instant();
-        changedIndex = client.newestIndex(directory);
+        changedIndex = client.newestIndex(directory.range());
         nextProbe = afterPause(start, MIN_PAUSE_FACTOR);
     }
 

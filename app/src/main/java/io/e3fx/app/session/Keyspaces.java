@@ -128,7 +128,7 @@ public final class Keyspaces implements AutoCloseable {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
             // Connect and log in first, so that this time is not measured as part of a count.
-            var _ = client.newestIndex(access.start());
+            var _ = client.newestIndex(access.start().range());
             update(api, counter);
             while (!opened.containsKey(api)) {
                 access.scheduler().sleep(TICK);

@@ -33,6 +33,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.MemberLocator;
 import io.e3fx.client.members.MemberObserver;
@@ -43,7 +44,6 @@ import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
@@ -254,7 +254,7 @@ public final class Session implements KeyspaceSession, RawRequests {
      * shows that the user's permissions have changed.
      */
     private KeyAccess keysOf(V3Client reader) {
-        return reader.keys(access.start(), watch::restart);
+        return reader.keys().startingAt(access.start(), watch::restart);
     }
 
     @Override

@@ -29,14 +29,15 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
-import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.SelectedRow;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.testkit.TestCluster;
@@ -128,7 +129,7 @@ final class WriteFeatures {
     }
 
     void move() {
-        check(() -> previewTransfer(Transfer.Kind.MOVE), after -> {
+        check(() -> previewTransfer(Plan.Kind.MOVE), after -> {
             after.overwritten().addAll(copies().keySet());
             after.keys().putAll(copies());
             after.keys().keySet().removeAll(cell.readable("/app").keySet());
@@ -136,10 +137,10 @@ final class WriteFeatures {
     }
 
     void copy() {
-        check(() -> previewTransfer(Transfer.Kind.COPY), after -> after.keys().putAll(copies()));
+        check(() -> previewTransfer(Plan.Kind.COPY), after -> after.keys().putAll(copies()));
     }
 
-    private Step previewTransfer(Transfer.Kind kind) throws EtcdException, InterruptedException {
+    private Step previewTransfer(Plan.Kind kind) throws EtcdException, InterruptedException {
         Plan plan = planner()
                 .plan(Transfer.to(kind, TreePath.of("/app"), TreePath.of("/other")))
                 .with(OnExisting.OVERWRITE);
@@ -200,8 +201,7 @@ final class WriteFeatures {
         var route = new Transfer.Route(TreePath.of("/app"), TreePath.of("/other"));
         check(
                 () -> applyAll(
-                        planner().compareDirectory(keys, Transfer.Kind.COPY, route, Scope.BOTH),
-                        Plan.Unreadable::source),
+                        planner().compareDirectory(keys, Plan.Kind.COPY, route, Scope.BOTH), Plan.Unreadable::source),
                 after -> {
                     after.keys()
                             .keySet()
@@ -211,8 +211,8 @@ final class WriteFeatures {
                 });
     }
 
-    private Planner planner() {
-        return new Planner(keys, LIMITS, cell.clock());
+    private TreePlanner planner() {
+        return new TreePlanner(keys, LIMITS, cell.clock());
     }
 
     private Step applyAll(Differences preview, Function<Plan.Unreadable, List<KeyRange>> side) {
@@ -242,7 +242,13 @@ final class WriteFeatures {
                 cell.fixture().keepsQuorum(),
                 task(
                         KeyTally.of(KeyTally.Effect.UPDATE, paths.size()),
-                        access -> new TtlRun(access, paths, change, TtlRun.Notice.NOTIFY, LIMITS, cell.clock())),
+                        access -> new TtlRun(
+                                access,
+                                SelectedRow.all(access, paths),
+                                change,
+                                TtlRun.Notice.NOTIFY,
+                                LIMITS,
+                                cell.clock())),
                 after -> selected.forEach(
                         (name, entry) -> after.keys().put(name, new Entry(entry.value(), FlatKeys.NEW_LEASE))));
     }
@@ -252,7 +258,7 @@ final class WriteFeatures {
     }
 
     void undoMove() {
-        undo(() -> previewTransfer(Transfer.Kind.MOVE), copies().keySet());
+        undo(() -> previewTransfer(Plan.Kind.MOVE), copies().keySet());
     }
 
     private void undo(Callable<Step> preview, Set<String> overwritten) {

@@ -10,6 +10,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -72,7 +73,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     private KeyAccess keysOf(V3Client reader) {
-        return reader.keys(access.start(), () -> {});
+        return reader.keys().startingAt(access.start(), () -> {});
     }
 
     public TestCluster cluster() {
@@ -146,7 +147,7 @@ public final class KitKeys extends RecordedKeys {
             List<Event> events = new ArrayList<>();
             try (WatchStream watch =
                     otherClient.keys().follow(TreePath.ROOT, refresh.node().modRevision() + 1)) {
-                var _ = watch.catchUp(otherClient.newestIndex(TreePath.ROOT), events::add);
+                var _ = watch.catchUp(otherClient.newestIndex(KeyRange.ALL), events::add);
             }
             return events.stream()
                     .filter(event -> event.node().path().equals(TreePath.of(key)))
@@ -191,7 +192,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public long etcdIndex() {
-        return kit.clock().call(() -> otherClient.newestIndex(TreePath.ROOT));
+        return kit.clock().call(() -> otherClient.newestIndex(KeyRange.ALL));
     }
 
     @Override

@@ -16,10 +16,12 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
-import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +49,8 @@ class ComparisonPlanTest {
         return new KeyNaming(here.access().has(Trait.TEXT_PATHS), here.access().separator());
     }
 
-    private Planner planner() {
-        return new Planner(here, OperationLimits.defaults(), kit.clock());
+    private TreePlanner planner() {
+        return new TreePlanner(here, OperationLimits.defaults(), kit.clock());
     }
 
     private Differences ofFile(String name, String text, String directory, Scope scope) throws Exception {
@@ -148,20 +150,17 @@ class ComparisonPlanTest {
         here.put("/copy/c", "3");
         Differences result = planner()
                 .compareDirectory(
-                        there,
-                        Transfer.Kind.IMPORT,
-                        new Transfer.Route(TreePath.ROOT, TreePath.of("/copy")),
-                        Scope.BOTH);
+                        there, Plan.Kind.IMPORT, new Transfer.Route(TreePath.ROOT, TreePath.of("/copy")), Scope.BOTH);
         assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_IN_TARGET));
     }
 
     @Test
     void directoriesInPreviewCountTowardsSizeLimit() {
         here.put("/a/b/c/d/e", "1");
-        Planner planner = new Planner(here, new OperationLimits(new ReadBounds(4, 100), 1, 1, 1), kit.clock());
+        TreePlanner planner = new TreePlanner(here, new OperationLimits(new ReadBounds(4, 100), 1, 1, 1), kit.clock());
         Transfer.Route route = new Transfer.Route(TreePath.of("/a"), TreePath.of("/copy"));
 
-        assertThatThrownBy(() -> planner.compareDirectory(here, Transfer.Kind.COPY, route, Scope.BOTH))
+        assertThatThrownBy(() -> planner.compareDirectory(here, Plan.Kind.COPY, route, Scope.BOTH))
                 .isInstanceOf(TooLargeException.class);
     }
 

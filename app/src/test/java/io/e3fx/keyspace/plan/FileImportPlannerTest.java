@@ -10,6 +10,8 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,14 +98,14 @@ class FileImportPlannerTest {
     private Optional<Transfer.Fault> fault(String... names) {
         FileImportPlanner files =
                 new FileImportPlanner(Stream.of(names).map(folder::resolve).toList(), LIMITS);
-        return Transfer.into(Transfer.Kind.IMPORT, files.names(), TreePath.of("/t"), '/')
+        return Transfer.into(Plan.Kind.IMPORT, files.names(), TreePath.of("/t"), '/')
                 .fault(_ -> false);
     }
 
     private Plan plan(String... names) throws Exception {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
         FileImportPlanner planImport = new FileImportPlanner(files, LIMITS);
-        Transfer transfer = Transfer.into(Transfer.Kind.IMPORT, planImport.names(), TreePath.of("/t"), '/');
-        return new Planner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
+        Transfer transfer = Transfer.into(Plan.Kind.IMPORT, planImport.names(), TreePath.of("/t"), '/');
+        return new TreePlanner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
     }
 }

@@ -20,10 +20,12 @@ import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
-import io.e3fx.keyspace.plan.Transfer.Kind;
+import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -302,7 +304,7 @@ class PlanRunTest {
         KitKeys source = new KitKeys(kit, ApiVersion.V2);
         source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");
-        Plan plan = new Planner(keys, limits, kit.clock())
+        Plan plan = new TreePlanner(keys, limits, kit.clock())
                 .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")), _ -> {});
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
@@ -333,7 +335,7 @@ class PlanRunTest {
     }
 
     private Plan plan(Transfer transfer) throws Exception {
-        return new Planner(keys, limits, kit.clock()).plan(transfer);
+        return new TreePlanner(keys, limits, kit.clock()).plan(transfer);
     }
 
     private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {

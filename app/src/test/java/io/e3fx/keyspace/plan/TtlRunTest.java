@@ -18,6 +18,7 @@ import io.e3fx.keyspace.plan.TtlRun.Notice;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -125,7 +126,8 @@ class TtlRunTest {
         return kit.clock()
                 .call(() -> new TtlRun(
                                 keys,
-                                Stream.of(paths).map(TreePath::of).toList(),
+                                SelectedRow.all(
+                                        keys, Stream.of(paths).map(TreePath::of).toList()),
                                 change,
                                 notice,
                                 OperationLimits.defaults(),

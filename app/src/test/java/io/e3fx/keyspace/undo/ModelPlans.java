@@ -11,10 +11,10 @@ import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
-import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
 import java.nio.file.Files;
@@ -53,8 +53,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
             return Optional.empty();
         }
         Transfer.Route route = new Transfer.Route(TreePath.of(source), TreePath.of(target));
-        Differences preview =
-                planner().compareDirectory(reader.session().keys(), Transfer.Kind.COPY, route, Scope.BOTH);
+        Differences preview = planner().compareDirectory(reader.session().keys(), Plan.Kind.COPY, route, Scope.BOTH);
         for (String key : ModelRun.atOrBelow(source, shown)) {
             assertThat(preview.plan().unreadable().source().stream()
                             .anyMatch(range -> range.contains(TreePath.of(key).key())))
@@ -132,7 +131,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         return edit.before().isEmpty() ? KeyTally.Effect.CREATE : KeyTally.Effect.UPDATE;
     }
 
-    Planner planner() {
-        return new Planner(user.session().keys(), LIMITS, CLOCK);
+    TreePlanner planner() {
+        return new TreePlanner(user.session().keys(), LIMITS, CLOCK);
     }
 }

@@ -21,9 +21,6 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
-import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -32,6 +29,10 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.SelectedRow;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
@@ -239,9 +240,9 @@ final class ModelRun {
             }
             case 2 -> importCsv(plans);
             case 3, 4 -> restore(plans, backup);
-            case 5, 6 -> transfer(Transfer.Kind.MOVE, directory, otherDirectory(directory), shown);
-            case 7 -> transfer(Transfer.Kind.COPY, directory, otherDirectory(directory), shown);
-            case 8 -> transfer(Transfer.Kind.MOVE, key, otherKey(key, shown), shown);
+            case 5, 6 -> transfer(Plan.Kind.MOVE, directory, otherDirectory(directory), shown);
+            case 7 -> transfer(Plan.Kind.COPY, directory, otherDirectory(directory), shown);
+            case 8 -> transfer(Plan.Kind.MOVE, key, otherKey(key, shown), shown);
             case 9, 10 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
             case 11 -> save(key, shown);
             default -> setTtl(key, shown);
@@ -386,7 +387,7 @@ final class ModelRun {
         return other.equals(key) || (isNested && atOrBelow(key, shown).size() > 1) ? otherKey(key, shown) : other;
     }
 
-    private ModelOperation transfer(Transfer.Kind kind, String source, String target, Map<String, Entry> shown)
+    private ModelOperation transfer(Plan.Kind kind, String source, String target, Map<String, Entry> shown)
             throws Exception {
         OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
         List<List<Edit>> requested = new ArrayList<>();
@@ -395,14 +396,15 @@ final class ModelRun {
             Optional<Entry> entry = Optional.of(shown.get(key));
             Optional<Entry> there = Optional.ofNullable(shown.get(moved));
             if (there.isPresent()
-                    && (onExisting == OnExisting.SKIP || (kind == Transfer.Kind.COPY && there.equals(entry)))) {
+                    && (onExisting == OnExisting.SKIP || (kind == Plan.Kind.COPY && there.equals(entry)))) {
                 continue;
             }
             Edit put = new Edit(moved, there, entry);
             Edit delete = new Edit(key, entry, Optional.empty());
-            requested.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
+            requested.add(kind == Plan.Kind.COPY ? List.of(put) : List.of(put, delete));
         }
-        Plan plan = new Planner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
+        Plan plan =
+                new TreePlanner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
         return new ModelOperation(
                 kind + " " + source + " to " + target + ", " + onExisting,
                 requested,
@@ -459,7 +461,13 @@ final class ModelRun {
                 "TTL " + key,
                 List.of(List.of(edit)),
                 true,
-                access -> new TtlRun(access, List.of(TreePath.of(key).own()), change, notice, LIMITS, CLOCK));
+                access -> new TtlRun(
+                        access,
+                        SelectedRow.all(access, List.of(TreePath.of(key).own())),
+                        change,
+                        notice,
+                        LIMITS,
+                        CLOCK));
     }
 
     /** Picks a random write for the other client to send later, usually at or near a key of the operation. */

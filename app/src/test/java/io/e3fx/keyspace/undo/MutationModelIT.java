@@ -19,8 +19,8 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -89,10 +89,10 @@ abstract class MutationModelIT {
                     ConnectionSettings.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
                 KeyAccess v2 = target.keys();
                 OperationLimits limits = OperationLimits.defaults();
-                Plan plan = new Planner(v2, limits, InstantSource.system())
+                Plan plan = new TreePlanner(v2, limits, InstantSource.system())
                         .plan(
                                 session.keys(),
-                                Transfer.to(Transfer.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")),
+                                Transfer.to(Plan.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")),
                                 _ -> {});
                 kit.clock()
                         .call(() -> new PlanRun(v2, plan.with(OnExisting.OVERWRITE), limits, InstantSource.system())
@@ -109,7 +109,7 @@ abstract class MutationModelIT {
         Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() -> plans.planner()
-                        .compareFile(file, new KeyNaming(false, TreePath.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
+                        .compareFile(file, new KeyNaming(false, TreePath.SLASH), "/csv", TreePlanner.Scope.SOURCE_ONLY))
                 .isInstanceOf(InvalidFileException.class);
     }
 

@@ -32,10 +32,8 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -43,6 +41,8 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
@@ -500,7 +500,7 @@ abstract class V3WritesScenarios {
     }
 
     Plan plan(Kind kind, String source, String target) throws EtcdException, InterruptedException {
-        return new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
+        return new TreePlanner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
     }
 
     TaskReport run(Plan plan) {

@@ -222,7 +222,7 @@ public final class NodeCache {
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {
             for (int i = 0; i < ROUNDS; i++) {
                 write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
-                client.exists(TreePath.of("/training"));
+                client.exists(TreePath.of("/training").range());
             }
             // Also train the requests that the app and 'e3fx ps' send first.
             client.members();

@@ -4,19 +4,15 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.WantedEntries;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -55,7 +51,7 @@ public final class FileImport {
 
     /** Plans all batches without writing. */
     public void preview(Consumer<Plan> planned) throws EtcdException, InterruptedException {
-        for (List<KeyRow> batch : file.batches(clock.instant())) {
+        for (List<KeyEntry> batch : file.batches(clock.instant())) {
             planned.accept(plan(batch));
         }
     }
@@ -69,7 +65,7 @@ public final class FileImport {
     public boolean apply(Consumer<KeyTally> applied, Consumer<TaskFailure> failed)
             throws EtcdException, InterruptedException {
         boolean isComplete = true;
-        for (List<KeyRow> batch : file.batches(clock.instant())) {
+        for (List<KeyEntry> batch : file.batches(clock.instant())) {
             Plan plan = plan(batch);
             List<TaskFailure> failures = new ArrayList<>();
             Set<Key> writable = new HashSet<>();
@@ -97,11 +93,9 @@ public final class FileImport {
         return failure instanceof TaskFailure.Exists || failure instanceof TaskFailure.Changed;
     }
 
-    private Plan plan(List<KeyRow> batch) throws EtcdException, InterruptedException {
-        return new Planner(keys, OperationLimits.defaults(), clock)
-                .plan(
-                        Transfer.to(Transfer.Kind.IMPORT, TreePath.ROOT, TreePath.ROOT),
-                        new WantedEntries(List.of(Subtree.of(batch)), List.of()))
+    private Plan plan(List<KeyEntry> batch) throws EtcdException, InterruptedException {
+        return new Planner(keys)
+                .plan(Plan.Kind.IMPORT, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant())
                 .with(OnExisting.OVERWRITE);
     }
 

@@ -404,9 +404,9 @@ class V2ClientTest {
                     out.flush();
                 });
                 V2Client client = client(member.endpoint())) {
-            assertThat(client.exists(TreePath.of("/known")).value()).isTrue();
-            assertThat(client.exists(TreePath.of("/other")).value()).isFalse();
-            assertThat(client.exists(TreePath.of("/known")).raftTerm()).hasValue(4);
+            assertThat(client.exists(TreePath.of("/known").range()).value()).isTrue();
+            assertThat(client.exists(TreePath.of("/other").range()).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/known").range()).raftTerm()).hasValue(4);
         }
     }
 

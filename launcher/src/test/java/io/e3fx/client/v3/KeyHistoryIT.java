@@ -9,17 +9,18 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory;
-import io.e3fx.client.tree.KeyHistory.Coverage;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.Watch.Scope;
 import io.e3fx.launcher.etcdctl.Relay;
 import io.e3fx.testkit.TestKit;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -319,15 +321,18 @@ class KeyHistoryIT {
 
     private static Past past(V3Client reader, String key, Scope scope, long maxRevisions) throws Exception {
         List<String> changes = new ArrayList<>();
-        return new Past(reader.past(TreePath.of(key), scope, maxRevisions, event -> changes.add(text(event))), changes);
+        Watch place = new Watch(TreePath.of(key), scope, OptionalLong.empty());
+        return new Past(
+                reader.past(place.key().key(), place.below(), maxRevisions, event -> changes.add(text(event))),
+                changes);
     }
 
-    private static String text(Event event) {
+    private static String text(WriteEvent event) {
         return "%s %s %s>%s"
                 .formatted(
                         event.label().toUpperCase(Locale.ROOT),
-                        event.node().path(),
-                        event.prevNode().flatMap(KeyNode::value).orElse(null),
+                        event.node().key(),
+                        event.prevNode().flatMap(Stored::value).orElse(null),
                         event.node().value().orElse(null));
     }
 

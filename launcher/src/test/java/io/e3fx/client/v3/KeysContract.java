@@ -12,6 +12,8 @@ import io.e3fx.client.auth.Permission;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -19,11 +21,10 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -239,7 +240,7 @@ interface KeysContract extends ContractPart {
         List<MemberStats.Role> roles = new ArrayList<>();
         for (Endpoint endpoint : servers().endpoints()) {
             roles.add(client.via(endpoint).stats().value().role());
-            assertThat(client.via(endpoint).exists(TreePath.ROOT).etcdIndex()).isPresent();
+            assertThat(client.via(endpoint).exists(KeyRange.ALL).etcdIndex()).isPresent();
         }
         assertThat(roles)
                 .containsExactlyInAnyOrder(
@@ -254,7 +255,7 @@ interface KeysContract extends ContractPart {
             put(root, "/zzz", "1");
             servers().enableAuth();
             V3Client user = connect(options().withCredentials(Servers.ANNA));
-            assertThat(user.exists(TreePath.ROOT).value()).isTrue();
+            assertThat(user.exists(KeyRange.ALL).value()).isTrue();
             assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
             try (WatchStream watch = user.keys().follow(TreePath.ROOT, 0)) {
@@ -279,7 +280,7 @@ interface KeysContract extends ContractPart {
                     connect(options().withCredentials(Servers.ROOT)).accounts();
             accounts.apply(new AccountChange.GrantPermission("mine", ownKey));
             Writes.applied(user, Write.put(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
-            var _ = user.refreshPermissions();
+            var _ = user.calls().refreshPermissions();
             Writes.applied(user, TreePath.of("/app/mine").deleteAll());
             assertThat(list(user, "/").names()).isEmpty();
         }
@@ -303,8 +304,12 @@ interface KeysContract extends ContractPart {
         }
         // Add a key: before etcd 3.5.13, only a changed key count makes the client keep waiting for slow events.
         put(writer, "/large/last", "v");
-        List<Event> history = new ArrayList<>();
-        client.past(TreePath.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
+        List<WriteEvent> history = new ArrayList<>();
+        client.past(
+                Key.of("/large"),
+                Optional.of(TreePath.of("/large").range()),
+                KeyHistory.DEFAULT_REVISIONS,
+                history::add);
         assertThat(history).hasSize(2 * count + 1);
         assertThat(requests)
                 .filteredOn(body -> body.contains("create_request"))
@@ -358,7 +363,12 @@ interface KeysContract extends ContractPart {
     private static List<Event> changes(V3Client client, TreePath key, long since) throws Exception {
         List<Event> events = new ArrayList<>();
         long revisions = client.confirm().etcdIndex().orElseThrow() - since + 1;
-        KeyHistory.Coverage coverage = client.past(key, Watch.Scope.KEY, revisions, events::add);
+        KeyHistory.Coverage coverage = client.past(
+                key.key(),
+                Optional.empty(),
+                revisions,
+                change ->
+                        events.add(Markers.event(TreePath.of(change.node().key().bytes(), TreePath.SLASH), change)));
         assertThat(coverage.isConfirmed()).isTrue();
         assertThat(coverage.isCompacted()).isFalse();
         return events;

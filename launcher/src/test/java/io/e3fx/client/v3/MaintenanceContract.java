@@ -6,19 +6,18 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.KeyHistory;
-import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
 import io.e3fx.testkit.Writes;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,7 @@ interface MaintenanceContract extends ContractPart {
             assertThat(full.bytes()).isGreaterThan(4_000_000);
 
             maintenance.compact(newest);
-            assertThat(client.past(TreePath.of("/big"), Watch.Scope.KEY, KeyHistory.DEFAULT_REVISIONS, _ -> {}))
+            assertThat(client.past(Key.of("/big"), Optional.empty(), KeyHistory.DEFAULT_REVISIONS, _ -> {}))
                     .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
             assertRejected(() -> maintenance.compact(newest), Reason.COMPACTED);
             for (Endpoint member : members) {

@@ -45,7 +45,8 @@ class BenchIT {
 
         assertThat(runResult.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
         try (ClusterClient client = new V2Client(endpoints())) {
-            assertThat(client.exists(TreePath.of("/e3fx-bench")).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/e3fx-bench").range()).value())
+                    .isFalse();
         }
     }
 
@@ -55,7 +56,8 @@ class BenchIT {
 
         assertThat(runResult.out()).containsPattern("txn +2 +[1-9]").containsPattern("watch +2 +[1-9]");
         try (ClusterClient client = new V3Client(endpoints(), ClientOptions.defaults())) {
-            assertThat(client.exists(TreePath.of("/e3fx-bench")).value()).isFalse();
+            assertThat(client.exists(TreePath.of("/e3fx-bench").range()).value())
+                    .isFalse();
         }
     }
 

@@ -3,9 +3,9 @@ package io.e3fx.launcher.etcdctl;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -162,7 +162,7 @@ final class Server implements AutoCloseable {
 
     /** The index of the last change. */
     long etcdIndex() throws EtcdException, InterruptedException {
-        return client.exists(TreePath.ROOT).etcdIndex().orElseThrow();
+        return client.exists(KeyRange.ALL).etcdIndex().orElseThrow();
     }
 
     /** Kills member {@code 2} or {@code 3}. */

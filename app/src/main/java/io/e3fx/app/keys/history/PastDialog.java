@@ -14,7 +14,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
-import io.e3fx.client.tree.KeyHistory;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;

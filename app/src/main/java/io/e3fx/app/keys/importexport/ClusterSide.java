@@ -10,9 +10,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
-import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -70,7 +70,7 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(Planner planner, String targetDirectory, Scope scope) {
+    public Optional<Callable<Differences>> reading(TreePlanner planner, String targetDirectory, Scope scope) {
         ShownCluster there = cluster.getValue();
         Transfer.Route route = new Transfer.Route(
                 access(there).path(directory.getText()), access(here).path(targetDirectory));

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,7 +22,7 @@ interface ComparisonSide {
      *
      * @param directory the destination directory, as typed
      */
-    Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope);
+    Optional<Callable<Differences>> reading(TreePlanner planner, String directory, Scope scope);
 
     /**
      * Returns the text that names the source or the given directory in the title of the task that applies the

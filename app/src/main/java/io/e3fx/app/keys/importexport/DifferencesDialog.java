@@ -12,9 +12,9 @@ import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -30,7 +30,7 @@ import javafx.scene.layout.VBox;
 final class DifferencesDialog extends RequestDialog {
 
     private final ComparisonSide side;
-    private final Planner planner;
+    private final TreePlanner planner;
     private final DifferencesViewModel model;
     private final PageContext context;
     private final Texts texts;
@@ -46,7 +46,8 @@ final class DifferencesDialog extends RequestDialog {
      * @param scope the initial scope, which the user can change
      * @param start receives the task's subject and the changes to apply
      */
-    DifferencesDialog(Page page, ComparisonSide side, Scope scope, Planner planner, BiConsumer<String, Plan> start) {
+    DifferencesDialog(
+            Page page, ComparisonSide side, Scope scope, TreePlanner planner, BiConsumer<String, Plan> start) {
         super(
                 page.host().window(),
                 side.isFixed() ? Icon.REVERT : Icon.COPY,

@@ -6,8 +6,8 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -45,7 +45,7 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope) {
+    public Optional<Callable<Differences>> reading(TreePlanner planner, String directory, Scope scope) {
         return place.path().map(file -> () -> planner.compareFile(file, naming, directory, scope));
     }
 

@@ -17,10 +17,10 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.function.Function;
 
@@ -122,7 +122,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private void show(ComparisonSide side, Scope scope, Activity activity) {
-        Planner planner = new Planner(
+        TreePlanner planner = new TreePlanner(
                 page.cluster().access(),
                 OperationCommands.limits(),
                 page.context().clock());

@@ -10,9 +10,10 @@ import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.WantedEntries;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.WantedEntries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(Planner planner, String directory, Planner.Scope scope) {
+    public Optional<Callable<Differences>> reading(TreePlanner planner, String directory, TreePlanner.Scope scope) {
         return Optional.of(() -> {
             if (!session.isSnapshot()) {
                 return planner.compareRevision(source.keys(), paths);
@@ -49,7 +50,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
     }
 
     /** Compares with a snapshot's earlier revision. Reads the TTLs separately, to replace leases that are gone. */
-    private Differences compareSnapshotRevision(Planner planner) throws EtcdException, InterruptedException {
+    private Differences compareSnapshotRevision(TreePlanner planner) throws EtcdException, InterruptedException {
         ReadBounds bounds = OperationCommands.limits().planned();
         List<Subtree> sources = new ArrayList<>();
         int nodes = 0;
@@ -62,10 +63,9 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
             sources.add(session.leases().orElseThrow().withTtls(read));
         }
         Transfer transfer = new Transfer(
-                Transfer.Kind.FROM_SNAPSHOT,
+                Plan.Kind.FROM_SNAPSHOT,
                 paths.stream().map(path -> new Transfer.Route(path, path)).toList());
-        return new Differences(
-                planner.plan(transfer, new WantedEntries(sources, List.of())), List.of(), List.of(), Losses.NONE);
+        return new Differences(planner.plan(transfer, new WantedEntries(sources, List.of())), Losses.NONE);
     }
 
     @Override

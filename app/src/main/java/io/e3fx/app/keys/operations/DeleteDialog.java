@@ -156,8 +156,8 @@ final class DeleteDialog extends RequestDialog {
             }
             case DeleteCount.AtLeast(int seen) ->
                 texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
-            case DeleteCount.PartlyUnreadable(TreePath directory, KeyRange first) ->
-                texts.get("delete.unreadable", directory, first);
+            case DeleteCount.PartlyUnreadable(Write.DeletePrefix delete, KeyRange first) ->
+                texts.get("delete.unreadable", TreePath.deletedBy(delete), first);
         };
     }
 

@@ -25,8 +25,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -35,6 +33,9 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.SelectedRow;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.io.File;
@@ -62,7 +63,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final UndoCommands undo;
     private final DraggedFiles draggedFiles;
     private final ChangeTexts texts;
-    private final Planner planner;
+    private final TreePlanner planner;
     private final Latest deleteReads;
 
     public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
@@ -72,7 +73,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.tasks = tasks;
         this.context = page.context();
         this.host = page.host();
-        planner = new Planner(access, LIMITS, context.clock());
+        planner = new TreePlanner(access, LIMITS, context.clock());
         deleteReads = new Latest(context.background());
         undo = new UndoCommands(page, changes);
         draggedFiles = new DraggedFiles(
@@ -99,7 +100,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void transfer(List<TreePath> keys, TreePath directory, TreeDrops.Kind how) {
-        Transfer.Kind kind = how == TreeDrops.Kind.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY;
+        Plan.Kind kind = how == TreeDrops.Kind.MOVE ? Plan.Kind.MOVE : Plan.Kind.COPY;
         Transfer transfer =
                 Transfer.into(kind, withoutRoot(keys), directory, connection().separator());
         if (transfer.routes().isEmpty()) {
@@ -360,7 +361,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
         TreePath first = paths.getFirst();
         TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
-        Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
+        Function<KeyAccess, Job> work =
+                keys -> new TtlRun(keys, SelectedRow.all(keys, paths), change, notice, LIMITS, context.clock());
         page.safeguard()
                 .beforeDetaching(
                         paths, () -> run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));
@@ -400,11 +402,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Returns the transfer kind for copying or comparing keys between the two sessions. */
-    public static Transfer.Kind copyKind(KeyspaceSession from, KeyspaceSession to) {
+    public static Plan.Kind copyKind(KeyspaceSession from, KeyspaceSession to) {
         if (from.isSnapshot() || to.isSnapshot()) {
-            return Transfer.Kind.FROM_SNAPSHOT;
+            return Plan.Kind.FROM_SNAPSHOT;
         }
-        return from.hasSameKeys(to) ? Transfer.Kind.COPY : Transfer.Kind.IMPORT;
+        return from.hasSameKeys(to) ? Plan.Kind.COPY : Plan.Kind.IMPORT;
     }
 
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */
@@ -466,8 +468,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
     }
 
-    private static Activity activity(Transfer.Kind kind) {
-        return kind == Transfer.Kind.MOVE ? Activity.MOVE : Activity.COPY;
+    private static Activity activity(Plan.Kind kind) {
+        return kind == Plan.Kind.MOVE ? Activity.MOVE : Activity.COPY;
     }
 
     private String text(String name) {

@@ -12,7 +12,6 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Transfer;
 import java.util.List;
 import javafx.collections.FXCollections;
 import javafx.scene.control.Labeled;
@@ -75,7 +74,7 @@ final class PlanPane extends VBox {
         }
         if (directoryCount > 0 && !isFiles) {
             String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
-            getChildren().add(message(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
+            getChildren().add(message(texts.get(omitted + (plan.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
         }
     }
 

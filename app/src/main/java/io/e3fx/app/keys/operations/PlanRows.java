@@ -9,7 +9,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.plan.Plan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ public final class PlanRows {
                 .forEach(item -> (item.source() instanceof DirectoryNode ? directories : keys)
                         .put(item.source().key(), item));
         List<Row> rows = new ArrayList<>();
-        for (PlanSource source : plan.sources()) {
+        for (TreeSource source : TreeSource.of(plan.sources())) {
             for (KeyNode node : DirectoryTree.of(source.subtree(), source.top())) {
                 Key key = node.path().key();
                 TreePath target = source.targetOf(node);

@@ -6,7 +6,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Transfer;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -50,7 +49,7 @@ public final class PlanWarnings {
                 unrenewed == 0
                         ? ""
                         : texts.get(
-                                plan.kind() == Transfer.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
+                                plan.kind() == Plan.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
                                 unrenewed),
                 detached == 0 ? "" : texts.get("plan.detached", detached));
     }

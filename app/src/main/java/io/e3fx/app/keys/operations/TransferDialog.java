@@ -12,10 +12,10 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +45,7 @@ final class TransferDialog extends RequestDialog {
      */
     record Request(
             Activity activity,
-            Transfer.Kind kind,
+            Plan.Kind kind,
             List<TreePath> sources,
             TreePath place,
             boolean isComplete,
@@ -58,9 +58,9 @@ final class TransferDialog extends RequestDialog {
             this(
                     activity,
                     switch (activity) {
-                        case MOVE -> Transfer.Kind.MOVE;
-                        case FILES -> Transfer.Kind.IMPORT;
-                        default -> Transfer.Kind.COPY;
+                        case MOVE -> Plan.Kind.MOVE;
+                        case FILES -> Plan.Kind.IMPORT;
+                        default -> Plan.Kind.COPY;
                     },
                     sources,
                     place,

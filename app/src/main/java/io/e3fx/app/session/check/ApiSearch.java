@@ -46,7 +46,7 @@ public final class ApiSearch {
             if (looksForKeys) {
                 return FirstChild.of(client, access.start()).isPresent() ? Use.HAS_KEYS : Use.EMPTY;
             }
-            var _ = client.newestIndex(access.start());
+            var _ = client.newestIndex(access.start().range());
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {

@@ -2,12 +2,13 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyHistory;
-import io.e3fx.client.tree.KeyHistory.Coverage;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import java.util.ArrayDeque;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -78,7 +80,7 @@ public final class PastKeys {
         AtomicLong count = new AtomicLong();
         return new PastKeys(
                 keys,
-                (key, scope, maxRevisions, sink) -> history.past(key, scope, maxRevisions, event -> {
+                (key, below, maxRevisions, sink) -> history.past(key, below, maxRevisions, event -> {
                     sink.accept(event);
                     if (count.incrementAndGet() % PROGRESS_CHANGES == 0) {
                         progress.accept(count.get());
@@ -92,7 +94,7 @@ public final class PastKeys {
      */
     public Changes versions(TreePath key, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();
-        Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
+        Coverage coverage = read(Watch.key(key), maxRevisions, event -> {
             if (newest.changes.isEmpty()) {
                 event.prevNode().map(PastKeys::version).ifPresent(newest::add);
             }
@@ -108,14 +110,14 @@ public final class PastKeys {
     /** Returns all changes to a key or directory, each with the previous value. */
     public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();
-        return newest.found(history.past(place.key(), place.scope(), maxRevisions, newest::add));
+        return newest.found(read(place, maxRevisions, newest::add));
     }
 
     /** The keys at or below a path that do not exist now, grouped by their last deletion. */
     public Deletions deleted(TreePath path, long maxRevisions) throws EtcdException, InterruptedException {
         DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
 
-        Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
+        Coverage coverage = read(Watch.subtree(path), maxRevisions, collector::accept);
         return new Deletions(collector.deletions(), coverage, collector.isCut());
     }
 
@@ -127,7 +129,7 @@ public final class PastKeys {
         List<KeyChange> changes = new ArrayList<>();
         AtomicLong valueBytes = new AtomicLong();
         try {
-            Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
+            Coverage coverage = read(Watch.subtree(path), maxRevisions, event -> {
                 if (changes.size() == maxChanges) {
                     throw new CancellationException();
                 }
@@ -139,6 +141,16 @@ public final class PastKeys {
         } catch (CancellationException _) {
             throw new TooLargeException(changes.size());
         }
+    }
+
+    private Coverage read(Watch place, long maxRevisions, Consumer<Event> sink)
+            throws EtcdException, InterruptedException {
+        return history.past(
+                place.key().key(),
+                place.below(),
+                maxRevisions,
+                change -> sink.accept(
+                        Markers.event(keys.locate(change.node().key()).plain(), change)));
     }
 
     private static Event version(KeyNode node) {

@@ -38,9 +38,11 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
         List<Optional<MemberData>> responses = FanOut.poll(access.scheduler(), endpoints, endpoint -> {
             try {
                 V3Client member = client.via(endpoint);
-                long revision = Math.max(1, member.newestIndex(access.start()));
+                long revision = Math.max(1, member.newestIndex(access.start().range()));
                 return Optional.of(new MemberData(
-                        endpoint, revision, member.serializableAt(revision).keys(access.start(), () -> {})));
+                        endpoint,
+                        revision,
+                        member.serializableAt(revision).keys().startingAt(access.start(), () -> {})));
             } catch (EtcdException failure) {
                 failures.put(endpoint, failure);
                 return Optional.empty();

@@ -158,7 +158,8 @@ public final class MemberPollLoop implements Runnable {
             return response;
         }
         try {
-            return poller.withIndexes(response.stats().endpoint(), response, access.start());
+            return poller.withIndexes(
+                    response.stats().endpoint(), response, access.start().range());
         } catch (EtcdException failure) {
             if (failure.mayNeedLogin()) {
                 isDenied = true;

@@ -5,11 +5,10 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Client;
-import io.e3fx.client.v3.V3Client;
 import java.util.Optional;
 
 /** Reads a key from one member's own store, without a quorum. Thread-safe. */
@@ -34,10 +33,10 @@ public interface MemberReads {
 
     private static Replica readFrom(ClusterClient member, TreePath key) throws EtcdException, InterruptedException {
         try {
-            Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
-                    ? v3.readSerializable(key)
-                    : ((V2Client) member).readSerializable(key).map(Optional::of);
-            return new Replica(reply.value(), reply.etcdIndex().orElse(0));
+            Reply<Optional<Stored>> reply = member.readSerializable(key.key());
+            return new Replica(
+                    reply.value().map(stored -> KeyNode.of(key, stored)),
+                    reply.etcdIndex().orElse(0));
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
                 return new Replica(

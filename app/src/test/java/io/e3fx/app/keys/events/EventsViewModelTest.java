@@ -10,8 +10,8 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory.Coverage;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.testkit.TestKit;
@@ -99,7 +99,7 @@ class EventsViewModelTest {
         PastKeys past = new PastKeys(new KitKeys(kit, ApiVersion.V3), (key, _, maxRevisions, sink) -> {
             requested.add(key.toString());
             limits.add(maxRevisions);
-            history.forEach(sink);
+            history.stream().map(Event::flat).forEach(sink);
             return COVERAGE;
         });
         return new EventsViewModel(TreePath.ROOT, Optional.of(past), background, kit.clock());

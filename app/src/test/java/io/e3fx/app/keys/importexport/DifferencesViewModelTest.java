@@ -11,8 +11,9 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OperationLimits;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.TestKit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,9 @@ class DifferencesViewModelTest {
             new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
 
     private void runComparison() {
-        Planner planner = new Planner(here, OperationLimits.defaults(), kit.clock());
+        TreePlanner planner = new TreePlanner(here, OperationLimits.defaults(), kit.clock());
         model.compare(() -> planner.compareDirectory(
-                there, Transfer.Kind.IMPORT, new Transfer.Route(TreePath.ROOT, TreePath.ROOT), Planner.Scope.BOTH));
+                there, Plan.Kind.IMPORT, new Transfer.Route(TreePath.ROOT, TreePath.ROOT), TreePlanner.Scope.BOTH));
     }
 
     @Test

@@ -19,9 +19,9 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ class DialogsTest {
     /** Opens the dialog for a dropped file, and returns the list that collects the plans that it starts. */
     private List<Plan> drop(FxRobot robot, Path file, TreePath directory) {
         FileImportPlanner files = new FileImportPlanner(List.of(file), OperationLimits.defaults());
-        Planner planner = new Planner(keys, OperationLimits.defaults(), kit.clock());
+        TreePlanner planner = new TreePlanner(keys, OperationLimits.defaults(), kit.clock());
         List<Plan> started = new ArrayList<>();
         robot.interact(() -> new TransferDialog(
                         stage,

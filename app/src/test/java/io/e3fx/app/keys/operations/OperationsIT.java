@@ -31,16 +31,17 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.SelectedRow;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.JournalEntry;
 import java.nio.file.Path;
@@ -343,7 +344,8 @@ abstract class OperationsIT {
 
     private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
         List<TreePath> paths = List.of(TreePath.of("/a/k"), TreePath.of("/a/l"));
-        assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
+        assertThat(new TtlRun(keys, SelectedRow.all(keys, paths), change, notice, LIMITS, clock)
+                        .run(new Watcher(_ -> false)))
                 .isEqualTo(new TaskReport(
                         2, 2, KeyTally.of(KeyTally.Effect.UPDATE, 2), List.of(), TaskReport.End.COMPLETE));
     }
@@ -408,8 +410,8 @@ abstract class OperationsIT {
     }
 
     private Plan plan(Kind kind) {
-        return assertDoesNotThrow(
-                () -> new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of("/a"), TreePath.of("/b"))));
+        return assertDoesNotThrow(() ->
+                new TreePlanner(keys, LIMITS, clock).plan(Transfer.to(kind, TreePath.of("/a"), TreePath.of("/b"))));
     }
 
     private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {

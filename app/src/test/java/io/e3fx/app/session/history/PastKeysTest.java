@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
@@ -78,7 +79,7 @@ class PastKeysTest {
 
     private PastKeys pastKeys(long compacted) {
         KeyHistory stubHistory = (_, _, _, sink) -> {
-            history.forEach(sink);
+            history.stream().map(Event::flat).forEach(sink);
             return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
         };
         return new PastKeys(new OneKey(), stubHistory);
@@ -117,6 +118,11 @@ class PastKeysTest {
         @Override
         public Optional<KeyNode> getAt(TreePath key) {
             return now;
+        }
+
+        @Override
+        public TreePath locate(Key key) {
+            return TreePath.of(key.bytes(), TreePath.SLASH);
         }
     }
 }

@@ -1,16 +1,18 @@
 package io.e3fx.client.cluster;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.TreePath;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A client for the keys and members of one cluster, over either etcd API. Thread-safe. Requests block, throw a subclass
@@ -56,18 +58,24 @@ public interface ClusterClient extends AutoCloseable {
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Tests whether a directory exists, without a quorum. The v2 API also reports true for a key. For the connection's
-     * start directory, this is the cheapest way to get a member's indexes. The reply for a missing key may lack the
-     * Raft index and term.
+     * Tests whether the range of a prefix has a key, without a quorum; always true for {@link KeyRange#ALL}. The v2 API
+     * instead tests for the directory or key that the prefix names. For the connection's start directory, this is the
+     * cheapest way to get a member's indexes. A negative reply may lack the Raft index and term.
      */
-    Reply<Boolean> exists(TreePath key) throws EtcdException, InterruptedException;
+    Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException;
+
+    /**
+     * Reads one key from the responding member's own store, without a quorum. The v3 API omits the TTL. The v2 API
+     * rejects the read of a missing key with {@code NOT_FOUND}.
+     */
+    Reply<Optional<Stored>> readSerializable(Key key) throws EtcdException, InterruptedException;
 
     /**
      * Returns the index of the newest change that a member has applied, at a cost independent of the number of keys.
      *
-     * @param directory any directory that the user may read
+     * @param readable the range of any prefix that the user may read
      */
-    long newestIndex(TreePath directory) throws EtcdException, InterruptedException;
+    long newestIndex(KeyRange readable) throws EtcdException, InterruptedException;
 
     /**
      * Counts the readable keys of a range at one member, without a quorum. Expensive: v3 walks the index of the whole

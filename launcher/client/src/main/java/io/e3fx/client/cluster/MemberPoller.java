@@ -2,10 +2,10 @@ package io.e3fx.client.cluster;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,7 +75,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
     }
 
     /** Adds the member's current term and indexes to its response, by reading a key. */
-    public Response withIndexes(Endpoint address, Response response, TreePath readable)
+    public Response withIndexes(Endpoint address, Response response, KeyRange readable)
             throws EtcdException, InterruptedException {
         Reply<MemberStats> stats = response.stats();
         Reply<?> read = client.via(address).exists(readable);

@@ -9,6 +9,8 @@ import io.e3fx.client.Key;
  * @param end the first key after the range; empty if the range has no upper bound
  */
 public record KeyRange(Bytes from, Bytes end) {
+    public static final KeyRange ALL = new KeyRange(Bytes.EMPTY, Bytes.EMPTY);
+
     public static KeyRange of(Key key) {
         return new KeyRange(key.bytes(), key.bytes().concat(Bytes.of(new byte[1])));
     }

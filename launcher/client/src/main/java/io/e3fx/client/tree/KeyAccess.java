@@ -2,12 +2,11 @@ package io.e3fx.client.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.AffectedKeys;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Write;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -81,8 +80,10 @@ public interface KeyAccess extends KeyValues {
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
     /** Reads the entries in the range of a delete, like {@link #subtree}. */
-    default List<KeyEntry> affectedBy(Write.DeletePrefix delete, ReadBounds bounds, IntConsumer progress)
+    default AffectedKeys affectedBy(Write.DeletePrefix delete, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        return subtree(TreePath.deletedBy(delete), bounds, progress).entries();
+        TreePath directory = TreePath.deletedBy(delete);
+        Subtree read = subtree(directory, bounds, progress);
+        return new AffectedKeys(read.entries(), read.unreadable(), read.prefixCount(directory));
     }
 }

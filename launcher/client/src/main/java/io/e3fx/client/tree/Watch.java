@@ -1,5 +1,7 @@
 package io.e3fx.client.tree;
 
+import io.e3fx.client.kv.KeyRange;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -32,6 +34,11 @@ public record Watch(TreePath key, Scope scope, OptionalLong waitIndex) {
     /** Watches a directory recursively, starting now. */
     public static Watch subtree(TreePath key) {
         return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
+    }
+
+    /** Returns the range that is watched in addition to the key itself. */
+    public Optional<KeyRange> below() {
+        return scope == Scope.KEY ? Optional.empty() : Optional.of(key.range());
     }
 
     /** Returns a copy that starts at the given index. */

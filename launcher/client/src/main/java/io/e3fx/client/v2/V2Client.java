@@ -5,6 +5,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
@@ -22,11 +23,11 @@ import io.e3fx.client.http.Transport;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
@@ -121,9 +122,9 @@ public final class V2Client implements ClusterClient {
                 request, response -> response.json(KeysCodec::response).node());
     }
 
-    /** Reads an entry from the responding member's own store, without a quorum. */
-    public Reply<KeyNode> readSerializable(TreePath key) throws EtcdException, InterruptedException {
-        return get(key.bytes().text()).map(V2Node::entry);
+    @Override
+    public Reply<Optional<Stored>> readSerializable(Key key) throws EtcdException, InterruptedException {
+        return get(key.bytes().text()).map(node -> Optional.of(node.entry().stored()));
     }
 
     @Override
@@ -141,17 +142,19 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<Boolean> exists(TreePath key) throws EtcdException, InterruptedException {
+    public Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException {
         return failover.execute(
-                Request.ofDirectory(Request.Method.HEAD, requestPath(key)), status -> status == NOT_FOUND, response -> {
+                Request.ofDirectory(Request.Method.HEAD, requestPath(V2Names.directory(range))),
+                status -> status == NOT_FOUND,
+                response -> {
                     response.text();
                     return response.isSuccess();
                 });
     }
 
     @Override
-    public long newestIndex(TreePath directory) throws EtcdException, InterruptedException {
-        return probe(directory).etcdIndex().orElse(0);
+    public long newestIndex(KeyRange readable) throws EtcdException, InterruptedException {
+        return probe(V2Names.directory(readable)).etcdIndex().orElse(0);
     }
 
     @Override
@@ -164,7 +167,7 @@ public final class V2Client implements ClusterClient {
 
     /** Sends a cheap request for a key that is unlikely to exist. A HEAD of the directory would make etcd list it. */
     private Reply<Boolean> probe(TreePath directory) throws EtcdException, InterruptedException {
-        return exists(directory.child("_index"));
+        return exists(directory.child("_index").range());
     }
 
     /** Creates or replaces a key without a TTL. */

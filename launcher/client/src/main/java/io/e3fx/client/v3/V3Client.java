@@ -3,9 +3,9 @@ package io.e3fx.client.v3;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.cluster.ClusterClient;
@@ -15,25 +15,24 @@ import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyHistory;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.Watch;
+import io.e3fx.client.tree.Markers;
+import io.e3fx.client.v3.kv.V3Keys;
+import io.e3fx.client.v3.kv.V3LeaseAccess;
+import io.e3fx.client.v3.range.PastChanges;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.tree.ChangeStream;
-import io.e3fx.client.v3.tree.PastChanges;
-import io.e3fx.client.v3.tree.TreeNodes;
+import io.e3fx.client.v3.tree.V3Tree;
 import io.e3fx.messages.MemberAddRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
@@ -51,27 +50,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * A client of etcd's v3 API, over gRPC. The API has no directories, so they are derived from the separators in keys
- * ({@link TreePath}), and revisions serve as indexes. A restricted user sees only the readable keys.
+ * A client of etcd's v3 API, over gRPC. Revisions serve as indexes. A restricted user sees only the readable keys.
  */
 public final class V3Client implements ClusterClient, KeyHistory {
 
-    /** The placeholder endpoint of snapshot clients. Its host name never resolves (RFC 2606). */
-    public static final Endpoint SNAPSHOT = Endpoint.parse("http://snapshot.invalid");
+    /** The placeholder endpoint of snapshot clients.  */
+    public static final Endpoint SNAPSHOT = SnapshotTransport.ENDPOINT;
 
     private final V3Calls calls;
     private final boolean ownsCalls;
 
-    /** The directories that have been listed to callers. {@link ChangeStream} reports changes to them. */
-    private final Set<TreePath> directories;
+    private final V3Tree tree;
 
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
-        this(new V3Calls(endpoints, options));
+        this(new V3Calls(endpoints, options), true);
     }
 
     /**
@@ -81,22 +76,22 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * @param options without credentials and without a cluster identity
      */
     public V3Client(SnapshotIndex snapshot, ClientOptions options) {
-        this(new V3Calls(
-                List.of(SNAPSHOT),
-                options,
-                new SnapshotTransport(snapshot, options.limits().maxReplyBytes())));
+        this(
+                new V3Calls(
+                        List.of(SNAPSHOT),
+                        options,
+                        new SnapshotTransport(snapshot, options.limits().maxReplyBytes())),
+                true);
     }
 
-    private V3Client(V3Calls calls) {
-        this.calls = calls;
-        this.directories = ConcurrentHashMap.newKeySet();
-        this.ownsCalls = true;
+    private V3Client(V3Calls calls, boolean ownsCalls) {
+        this(calls, ownsCalls, new V3Tree(calls));
     }
 
-    private V3Client(V3Calls calls, Set<TreePath> directories) {
+    private V3Client(V3Calls calls, boolean ownsCalls, V3Tree tree) {
         this.calls = calls;
-        this.directories = directories;
-        this.ownsCalls = false;
+        this.ownsCalls = ownsCalls;
+        this.tree = tree;
     }
 
     /**
@@ -105,12 +100,12 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * closed with it.
      */
     public V3Client at(long revision) {
-        return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
+        return new V3Client(calls.at(revision), false);
     }
 
     /** The same as {@link #at} with serializable reads, which need no quorum. Choose the member with {@link #via}. */
     public V3Client serializableAt(long revision) {
-        return new V3Client(calls.serializableAt(revision), ConcurrentHashMap.newKeySet());
+        return new V3Client(calls.serializableAt(revision), false);
     }
 
     /** Returns access to leases, valid until this client is closed. */
@@ -140,20 +135,12 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public V3Client via(Endpoint endpoint) {
-        return new V3Client(calls.via(endpoint), directories);
+        return new V3Client(calls.via(endpoint), false, tree);
     }
 
     @Override
-    public KeyAccess keys() {
-        return new V3Tree(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
-    }
-
-    /**
-     * Returns key access that reloads the user's permissions before each listing of {@code top}, and runs {@code
-     * permissionsChanged} if they have changed.
-     */
-    public KeyAccess keys(TreePath top, Runnable permissionsChanged) {
-        return new V3Tree(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
+    public V3Tree keys() {
+        return tree.through(calls);
     }
 
     /**
@@ -168,12 +155,13 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public Coverage past(TreePath path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    public Coverage past(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException {
-        Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
+
         Reply<?> now = calls.call(V3Method.RANGE, calls.query());
         // Read from the member that reported the current revision, because another one may lag.
-        return new PastChanges(calls.via(now.endpoint()), place, now.etcdIndex().orElse(0), maxRevisions, sink).read();
+        return new PastChanges(calls.via(now.endpoint()), key, now.etcdIndex().orElse(0), maxRevisions, sink)
+                .read(below.map(ByteRange::of));
     }
 
     @Override
@@ -319,20 +307,15 @@ public final class V3Client implements ClusterClient, KeyHistory {
         return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Reads the user's permissions again, and returns whether the readable keys changed. */
-    boolean refreshPermissions() throws EtcdException, InterruptedException {
-        return calls.refreshPermissions();
-    }
-
     @Override
     public AccountAccess accounts() {
         return new V3AccountAccess(calls);
     }
 
     @Override
-    public Reply<Boolean> exists(TreePath path) throws EtcdException, InterruptedException {
-        boolean isRoot = path.isRoot();
-        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.of(path.range()));
+    public Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException {
+        boolean isAll = range.equals(KeyRange.ALL);
+        List<ByteRange> below = isAll ? List.of() : calls.readableOf(ByteRange.of(range));
         RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
             probe.setKey(below.getFirst().key())
@@ -340,43 +323,29 @@ public final class V3Client implements ClusterClient, KeyHistory {
                     .setLimit(1);
         }
         return calls.call(V3Method.RANGE, probe.build())
-                .map(found -> isRoot || (!below.isEmpty() && found.getKvsCount() > 0));
+                .map(found -> isAll || (!below.isEmpty() && found.getKvsCount() > 0));
     }
 
-    /** Reads one key from the responding member's own store, without a quorum and without its TTL. */
-    public Reply<Optional<KeyNode>> readSerializable(TreePath key) throws EtcdException, InterruptedException {
+    @Override
+    public Reply<Optional<Stored>> readSerializable(Key key) throws EtcdException, InterruptedException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(Pairs.bytes(key.bytes()))
                 .setSerializable(true)
                 .build();
         return calls.call(V3Method.RANGE, request)
-                .map(found -> found.getKvsList().stream().findFirst().map(pair -> TreeNodes.of(key, pair)));
+                .map(found -> found.getKvsList().stream()
+                        .findFirst()
+                        .map(pair -> Markers.resolve(Pairs.withValue(key, pair), calls.separator())));
     }
 
     @Override
-    public long newestIndex(TreePath directory) throws EtcdException, InterruptedException {
-        return exists(TreePath.ROOT).etcdIndex().orElse(0);
+    public long newestIndex(KeyRange readable) throws EtcdException, InterruptedException {
+        return exists(KeyRange.ALL).etcdIndex().orElse(0);
     }
 
     @Override
     public Reply<KeyCount> count(KeyRange counted) throws EtcdException, InterruptedException {
-        Reply<Boolean> before = exists(TreePath.ROOT);
-        V3Calls member = calls.via(before.endpoint());
-        long keys = 0;
-        ByteRange below = ByteRange.of(counted);
-        List<ByteRange> readable = calls.readableOf(below);
-        for (ByteRange range : readable) {
-            RangeRequest request = RangeRequest.newBuilder()
-                    .setKey(range.key())
-                    .setRangeEnd(range.rangeEnd())
-                    .setCountOnly(true)
-                    .setSerializable(true)
-                    .build();
-            keys += member.call(V3Method.RANGE, request).value().getCount();
-        }
-        KeyCount count = new KeyCount(
-                keys, below.without(readable).isEmpty() ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST);
-        return before.map(_ -> count);
+        return V3Keys.countAtMember(calls, counted);
     }
 
     @Override

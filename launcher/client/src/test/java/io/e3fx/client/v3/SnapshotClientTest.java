@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory.Coverage;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,13 +71,14 @@ class SnapshotClientTest {
 
     @Test
     void returnsAllChangesSinceCompaction() throws Exception {
-        List<Event> events = new ArrayList<>();
-        Coverage coverage = client.past(TreePath.of("/large"), Watch.Scope.SUBTREE, 100, events::add);
+        List<WriteEvent> events = new ArrayList<>();
+        Coverage coverage =
+                client.past(Key.of("/large"), Optional.of(TreePath.of("/large").range()), 100, events::add);
 
         assertThat(coverage).isEqualTo(new Coverage(4, 5, true, true));
         assertThat(events).hasSize(6);
         assertThat(events.getLast().label()).isEqualTo("delete");
-        assertThat(client.past(TreePath.of("/none"), Watch.Scope.SUBTREE, 100, events::add)
+        assertThat(client.past(Key.of("/none"), Optional.of(TreePath.of("/none").range()), 100, events::add)
                         .isConfirmed())
                 .isTrue();
     }

@@ -1,29 +1,24 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
-public record PlanSource(Subtree subtree, TreePath top, TreePath target) {
-
-    public TreePath targetOf(KeyNode node) {
-        return node.path().moved(top, target);
+/** The entries that a plan writes, each with its target key. Immutable. */
+public interface PlanSource {
+    /** Entries that keep their keys. */
+    record Flat(List<KeyEntry> entries) implements PlanSource {
+        @Override
+        public Stream<PlanItem<KeyEntry>> puts() {
+            return entries.stream().map(entry -> new PlanItem<>(entry, entry.key(), PlanItem.TargetState.FREE));
+        }
     }
 
-    /** Creates the plan item for an entry whose target has not been read yet. */
-    public PlanItem<KeyEntry> item(KeyRow row) {
-        return new PlanItem<>(row.entry(), targetOf(row).key(), PlanItem.TargetState.FREE);
-    }
+    /** Returns one item per entry. All are {@code FREE}, because their targets have not been read yet. */
+    Stream<PlanItem<KeyEntry>> puts();
 
-    public boolean hasPrefixes() {
-        return subtree.prefixCount(top) > 0;
-    }
-
-    public Stream<PlanItem<KeyEntry>> puts() {
-        return subtree.keys().stream().map(this::item);
+    /** Whether the user selected a prefix rather than individual keys. */
+    default boolean hasPrefixes() {
+        return false;
     }
 }

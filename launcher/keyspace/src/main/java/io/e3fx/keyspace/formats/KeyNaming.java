@@ -1,6 +1,8 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
@@ -61,7 +63,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                         .filter(above -> !above.isRoot())
                         .filter(above -> above.isAtOrBelow(top))
                         .forEach(directories::add);
-                keys.add(node(path, entry, now));
+                keys.add(new KeyRow(path, entry(path.key(), entry, now)));
             }
         }
         keys.replaceAll(
@@ -104,7 +106,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 : prefix;
     }
 
-    static KeyRow node(TreePath path, FileEntry entry, Instant now) {
-        return new KeyRow(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
+    static KeyEntry entry(Key key, FileEntry entry, Instant now) {
+        return new KeyEntry(key, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

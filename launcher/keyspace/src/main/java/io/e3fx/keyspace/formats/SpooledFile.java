@@ -1,7 +1,8 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.File;
@@ -101,7 +102,7 @@ public final class SpooledFile implements AutoCloseable {
     }
 
     /** Returns the keys in order, in batches that are small enough for a plan. */
-    public Iterable<List<KeyRow>> batches(Instant now) {
+    public Iterable<List<KeyEntry>> batches(Instant now) {
         return () -> {
             Iterator<Spool.Item> items = spool.iterator();
             return Stream.generate(() -> nextBatch(items, now))
@@ -110,13 +111,13 @@ public final class SpooledFile implements AutoCloseable {
         };
     }
 
-    private List<KeyRow> nextBatch(Iterator<Spool.Item> items, Instant now) {
-        List<KeyRow> batch = new ArrayList<>();
+    private List<KeyEntry> nextBatch(Iterator<Spool.Item> items, Instant now) {
+        List<KeyEntry> batch = new ArrayList<>();
         for (long bytes = 0; items.hasNext() && batch.size() < MAX_BATCH_KEYS && bytes < MAX_BATCH_BYTES; ) {
             FileEntry entry = items.next().entry();
-            TreePath path = TreePath.of(start.concat(entry.name()), separator);
-            if (!path.isRoot()) {
-                batch.add(KeyNaming.node(path, entry, now));
+            Bytes key = start.concat(entry.name());
+            if (!key.isEmpty()) {
+                batch.add(KeyNaming.entry(new Key(key), entry, now));
                 bytes += entry.value().size();
             }
         }

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -27,8 +28,29 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
     }
 
     /** Creates differences that omit the keys that exist only at the destination. */
-    Differences(Plan plan, Losses losses) {
+    public Differences(Plan plan, Losses losses) {
         this(plan, List.of(), List.of(), losses);
+    }
+
+    /**
+     * Creates differences that include the keys that exist only at the destination.
+     *
+     * @param current all readable entries in the compared part of the destination
+     * @param unreadable the ranges of that part that the user may not read
+     * @param mayBeOmitted the destination's keys that may exist in an unread part of the source
+     */
+    public static Differences of(
+            Plan plan, List<KeyEntry> current, List<KeyRange> unreadable, Set<Key> mayBeOmitted, Losses losses) {
+        List<KeyEntry> extra = plan.unlisted(current);
+        return new Differences(
+                plan.withUnreadableTargets(unreadable),
+                extra.stream()
+                        .filter(entry -> !mayBeOmitted.contains(entry.key()))
+                        .toList(),
+                extra.stream()
+                        .filter(entry -> mayBeOmitted.contains(entry.key()))
+                        .toList(),
+                losses);
     }
 
     /** Returns one difference per key, sorted by key. */

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param liveLeases the leases of a snapshot's keys that exist at the target
  */
 public record Plan(
-        Transfer.Kind kind,
+        Kind kind,
         List<PlanSource> sources,
         Targets targets,
         List<Write> deletes,
@@ -42,6 +42,20 @@ public record Plan(
         Instant readAt,
         Set<Long> liveLeases,
         Unreadable unreadable) {
+    public enum Kind {
+        MOVE,
+        COPY,
+        /** Deleted keys are created again. */
+        RESTORE,
+        /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
+        IMPORT,
+        /**
+         * A copy from a snapshot. A key keeps its lease if the lease exists at the destination, and otherwise gets a
+         * new lease.
+         */
+        FROM_SNAPSHOT
+    }
+
     /**
      * What the plan excludes because it could not be read.
      *
@@ -49,7 +63,7 @@ public record Plan(
      * @param files skipped files: too large, binary, unreadable, or metadata such as {@code .git}
      */
     public record Unreadable(List<KeyRange> source, List<KeyRange> target, boolean hasHiddenKeys, List<String> files) {
-        static final Unreadable NONE = new Unreadable(List.of(), List.of(), false, List.of());
+        public static final Unreadable NONE = new Unreadable(List.of(), List.of(), false, List.of());
     }
 
     public Plan {
@@ -63,14 +77,14 @@ public record Plan(
         List<PlanItem<KeyEntry>> puts = keys.stream()
                 .map(key -> new PlanItem<>(key, key.key(), TargetState.FREE))
                 .toList();
-        return of(Transfer.Kind.RESTORE, puts, List.of(), now);
+        return of(Kind.RESTORE, puts, List.of(), now);
     }
 
     public static Plan deleting(List<Write> deletes) {
-        return of(Transfer.Kind.COPY, List.of(), deletes, Instant.EPOCH);
+        return of(Kind.COPY, List.of(), deletes, Instant.EPOCH);
     }
 
-    private static Plan of(Transfer.Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Instant readAt) {
+    private static Plan of(Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Instant readAt) {
         return new Plan(
                 kind,
                 List.of(),
@@ -152,7 +166,7 @@ public record Plan(
         }
         int updated = onExisting == OnExisting.OVERWRITE ? count(TargetState.TAKEN) : 0;
         int created = countPuts(item -> item.place() == TargetState.FREE);
-        KeyTally keys = kind == Transfer.Kind.MOVE
+        KeyTally keys = kind == Kind.MOVE
                 ? KeyTally.of(Effect.MOVE, created + updated).and(KeyTally.of(Effect.REPLACE, updated))
                 : KeyTally.of(Effect.CREATE, created).and(KeyTally.of(Effect.UPDATE, updated));
         KeyTally deleted = deleteCount.orElse(null) instanceof DeleteCount.Exact exact && exact.keys() > 0
@@ -187,8 +201,8 @@ public record Plan(
                 .isPresent());
     }
 
-    static boolean sharesLease(KeyEntry source, KeyEntry target, Transfer.Kind kind) {
-        return kind != Transfer.Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
+    static boolean sharesLease(KeyEntry source, KeyEntry target, Kind kind) {
+        return kind != Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
     }
 
     public int keyCount() {

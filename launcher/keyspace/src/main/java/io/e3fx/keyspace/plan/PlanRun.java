@@ -79,7 +79,7 @@ public final class PlanRun implements Job {
                 (blocker.isPresent() ? skipped : sent).add(item);
             }
         }
-        boolean isMove = plan.kind() == Transfer.Kind.MOVE;
+        boolean isMove = plan.kind() == Plan.Kind.MOVE;
         // If a target key is also a source, overwrite it only after its old value has been moved successfully.
         Set<Key> vacated = isMove && task.hasTransactions()
                 ? plan.puts().stream().map(item -> item.source().key()).collect(Collectors.toSet())
@@ -223,7 +223,8 @@ public final class PlanRun implements Job {
     private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
         Key key = prefix.key();
         try {
-            List<KeyEntry> current = keys.affectedBy(prefix, limits.planned(), _ -> checkRunning(task));
+            List<KeyEntry> current = keys.affectedBy(prefix, limits.planned(), _ -> checkRunning(task))
+                    .entries();
             if (current.isEmpty()) {
                 task.fail(new TaskFailure.PrefixChanged(key));
             }

@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
@@ -47,22 +47,33 @@ public final class TtlRun implements Job {
         QUIET
     }
 
-    private final KeyAccess keys;
-    private final List<TreePath> paths;
+    /** A key whose TTL is to change. */
+    public interface Target {
+        Key key();
+
+        /** Returns the separator that determines how messages quote the key. */
+        char separator();
+
+        /** Reads the current state; empty if the key no longer exists. Blocks. */
+        Optional<Stored> read() throws EtcdException, InterruptedException;
+    }
+
+    private final KeyValues keys;
+    private final List<Target> targets;
     private final Change change;
     private final Notice notice;
     private final OperationLimits limits;
     private final Scheduler clock;
 
     public TtlRun(
-            KeyAccess keys,
-            List<TreePath> paths,
+            KeyValues keys,
+            List<Target> targets,
             Change change,
             Notice notice,
             OperationLimits limits,
             Scheduler clock) {
         this.keys = keys;
-        this.paths = List.copyOf(paths);
+        this.targets = List.copyOf(targets);
         this.change = change;
         this.notice = notice;
         this.limits = limits;
@@ -72,65 +83,62 @@ public final class TtlRun implements Job {
     @Override
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        Map<TreePath, KeyNode> found = new ConcurrentHashMap<>();
-        InFlight.each(clock, paths, limits.requestsInFlight(), task::isOver, path -> {
+        Map<Target, Stored> found = new ConcurrentHashMap<>();
+        InFlight.each(clock, targets, limits.requestsInFlight(), task::isOver, target -> {
             try {
-                keys.findInTree(path)
+                target.read()
                         .ifPresentOrElse(
-                                node -> blocker(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
+                                node -> blocker(node, target.separator())
+                                        .ifPresentOrElse(task::skip, () -> found.put(target, node)),
                                 () -> task.skip(
-                                        new TaskFailure.Changed(path.key(), Optional.empty(), Optional.empty())));
+                                        new TaskFailure.Changed(target.key(), Optional.empty(), Optional.empty())));
             } catch (EtcdException failure) {
-                task.skip(new TaskFailure.Failed(path.key(), failure));
+                task.skip(new TaskFailure.Failed(target.key(), failure));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 task.stop();
             }
         });
-        List<KeyNode> nodes =
-                paths.stream().map(found::get).filter(Objects::nonNull).toList();
+        List<Stored> nodes =
+                targets.stream().map(found::get).filter(Objects::nonNull).toList();
         task.apply(
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
-                failed -> task.fail(MutationTask.failure(
-                        failed, Optional.of(nodes.get(failed.groupIndex()).stored()))));
+                failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
-        // Fewer steps than paths means that the task was cancelled while it was still reading.
-        boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
+        // Fewer steps than targets means that the task was cancelled while it was still reading.
+        boolean isCut = report.totalCount() < targets.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),
-                paths.size(),
+                targets.size(),
                 report.applied(),
                 report.failures(),
                 isCut ? TaskReport.End.CANCELLED : report.end());
     }
 
-    private Optional<TaskFailure> blocker(KeyNode node) {
+    private Optional<TaskFailure> blocker(Stored node, char separator) {
         if (change instanceof Change.Extend && node.expiration().isEmpty()) {
             return Optional.of(
-                    node.expires()
-                            ? new TaskFailure.UnknownTtl(node.path().key())
-                            : new TaskFailure.Permanent(node.path().key()));
+                    node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
         }
         if (keys.revisions().isPresent() && request(node) instanceof Write.Extension) {
-            return Optional.of(FlatDestination.ttlUnsupported(
-                    node.path().key(), node.path().separator()));
+            return Optional.of(FlatDestination.ttlUnsupported(node.key(), separator));
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Remove);
         return !isQuiet && TtlRequests.sendsLostBytes(node)
-                ? Optional.of(new TaskFailure.LostBytes(node.path().key()))
+                ? Optional.of(new TaskFailure.LostBytes(node.key()))
                 : Optional.empty();
     }
 
-    private Write request(KeyNode node) {
+    private Write request(Stored node) {
         return switch (change) {
             case Change.To(Duration time) -> timed(node, time);
             case Change.Extend(Duration more) ->
                 timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
-            case Change.Remove _ -> TtlRequests.remove(node.stored());
+            case Change.Remove _ -> TtlRequests.remove(node);
         };
     }
 
-    private Write timed(KeyNode node, Duration time) {
-        return notice == Notice.QUIET ? TtlRequests.refresh(node.stored(), time) : TtlRequests.set(node.stored(), time);
+    private Write timed(Stored node, Duration time) {
+        return notice == Notice.QUIET ? TtlRequests.refresh(node, time) : TtlRequests.set(node, time);
     }
 }

@@ -11,8 +11,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.keyspace.plan.OperationLimits;
-import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.keyspace.plan.WantedEntries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -23,6 +23,7 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayDeque;
@@ -45,7 +46,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
     public static final ReadBounds COUNTED = new ReadBounds(100_001, 256L << 20);
 
     @Override
-    public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
+    public Targets read(List<PlanSource> wanted) throws EtcdException, InterruptedException {
+        List<TreeSource> sources = TreeSource.of(wanted);
         List<Routed<KeyEntry>> puts =
                 sources.stream().flatMap(V2Destination::puts).toList();
         List<Routed<DirectoryNode>> directories =
@@ -62,7 +64,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     private record Routed<S extends Stored>(S source, TreePath target) {}
 
-    private static Stream<Routed<KeyEntry>> puts(PlanSource source) {
+    private static Stream<Routed<KeyEntry>> puts(TreeSource source) {
         return source.subtree().keys().stream()
                 .filter(row -> !KeyEntry.isMarker(row))
                 .map(row -> new Routed<>(row.entry(), source.targetOf(row)));
@@ -71,7 +73,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
     /**
      * Returns a v2 directory for each prefix and directory marker of the source. Omits the root, which always exists.
      */
-    private static Stream<Routed<DirectoryNode>> directories(PlanSource source) {
+    private static Stream<Routed<DirectoryNode>> directories(TreeSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
                 .map(node -> KeyEntry.isMarker(node) && !node.path().isOwn() ? new DirectoryNode(node.path()) : node)
                 .filter(DirectoryNode.class::isInstance)
@@ -85,10 +87,10 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     /** Reads the existing targets, and any keys that occupy the path of a target's ancestor. */
-    private Map<TreePath, KeyNode> existing(List<PlanSource> sources, Set<TreePath> targets, Set<TreePath> directories)
+    private Map<TreePath, KeyNode> existing(List<TreeSource> sources, Set<TreePath> targets, Set<TreePath> directories)
             throws EtcdException, InterruptedException {
         Deque<TreePath> unread = new ArrayDeque<>(sources.stream()
-                .map(PlanSource::target)
+                .map(TreeSource::target)
                 .filter(V2Names::isValid)
                 .toList());
         Map<TreePath, KeyNode> existing = new HashMap<>();
@@ -153,7 +155,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
-        return keys.affectedBy(delete, COUNTED, progress).size();
+        return keys.affectedBy(delete, COUNTED, progress).entries().size();
     }
 
     /** Tolerates a directory that already exists, because another client may have created it after planning. */

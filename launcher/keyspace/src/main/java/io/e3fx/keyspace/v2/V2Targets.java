@@ -17,6 +17,7 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,17 +34,18 @@ import java.util.stream.Stream;
  * @param areWritten false for a v3 destination, where a directory is only a prefix and cannot have a TTL
  */
 public record V2Targets(
-        List<PlanSource> sources,
+        List<TreeSource> sources,
         List<PlanItem<KeyEntry>> puts,
         List<KeyRange> unreadable,
         List<PlanItem<DirectoryNode>> directories,
         boolean areWritten)
         implements Targets {
     /** Adds the directories that the sources store to the targets of a v3 destination. Returns others unchanged. */
-    public static Targets adapt(Targets targets, List<PlanSource> sources) {
+    public static Targets adapt(Targets targets, List<PlanSource> wanted) {
         if (targets instanceof V2Targets) {
             return targets;
         }
+        List<TreeSource> sources = TreeSource.of(wanted);
         List<PlanItem<DirectoryNode>> stored = sources.stream()
                 .flatMap(source -> DirectoryTree.stored(source.subtree())
                         .map(directory -> new PlanItem<>(
@@ -65,7 +67,7 @@ public record V2Targets(
     @Override
     public Targets only(Set<Key> keys) {
         List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
-        Set<Key> above = ancestors(paths(selected, PlanSource::targetOf));
+        Set<Key> above = ancestors(paths(selected, TreeSource::targetOf));
         return new V2Targets(sources, selected, unreadable, PlanItem.writable(directories, above), areWritten);
     }
 
@@ -130,7 +132,7 @@ public record V2Targets(
     }
 
     /** Finds the rows of the items, because a key alone tells neither its separator nor whether it is an own key. */
-    private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<PlanSource, KeyRow, TreePath> path) {
+    private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<TreeSource, KeyRow, TreePath> path) {
         Set<Key> keys = items.stream().map(item -> item.source().key()).collect(Collectors.toSet());
         return sources.stream()
                 .flatMap(source -> source.subtree().keys().stream()

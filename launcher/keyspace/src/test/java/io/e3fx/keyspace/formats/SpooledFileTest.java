@@ -89,8 +89,8 @@ class SpooledFileTest {
         List<FileEntry> entries = new ArrayList<>();
         try (SpooledFile keys = new SpooledFile(file, prefix, '/')) {
             keys.batches(Instant.EPOCH)
-                    .forEach(batch -> batch.forEach(row -> entries.add(
-                            new FileEntry(row.path().bytes(), row.value().orElseThrow()))));
+                    .forEach(batch -> batch.forEach(entry -> entries.add(
+                            new FileEntry(entry.key().bytes(), entry.value().orElseThrow()))));
         }
         return entries;
     }

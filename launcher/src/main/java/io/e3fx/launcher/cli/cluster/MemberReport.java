@@ -7,10 +7,10 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.admin.MemberFaults;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.MemberAdmin;
@@ -70,7 +70,7 @@ record MemberReport(
         try {
             if (response.isPresent()) {
                 report = new MemberReport(seen, client.via(address).isReady(), response, faults);
-                Response indexed = poller.withIndexes(address, response.get(), TreePath.ROOT);
+                Response indexed = poller.withIndexes(address, response.get(), KeyRange.ALL);
                 return new MemberReport(seen, report.isServing(), Optional.of(indexed), faults);
             }
         } catch (EtcdException _) {

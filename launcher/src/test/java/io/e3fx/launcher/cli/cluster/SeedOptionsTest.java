@@ -17,7 +17,7 @@ class SeedOptionsTest {
         Path file = Files.writeString(folder.resolve("root.yaml"), "app: {a: 1}");
         try (SpooledFile keys = read("--seed=" + file, "--seed-prefix=/")) {
             assertThat(keys.batches(Instant.EPOCH).iterator().next())
-                    .map(row -> row.path().bytes().text())
+                    .map(entry -> entry.key().bytes().text())
                     .containsExactly("/app/a");
         }
         assertThatThrownBy(() -> read("--seed-prefix=/")).hasMessageContaining("needs --seed");

@@ -7,6 +7,7 @@ import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteEvent;
+import io.e3fx.messages.Event;
 import io.e3fx.messages.KeyValue;
 import java.util.Optional;
 
@@ -58,6 +59,18 @@ public final class Pairs {
                 .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(0L))
                 .build();
         return new WriteEvent(EventType.DELETE, "delete", withoutValue(key, gone), previous);
+    }
+
+    /** Converts a watch event, without TTLs. */
+    public static WriteEvent event(Key key, Event event) {
+        KeyValue pair = event.getKv();
+        Optional<Stored> before = event.hasPrevKv() ? Optional.of(withValue(key, event.getPrevKv())) : Optional.empty();
+        if (event.getType() == Event.EventType.DELETE) {
+            return new WriteEvent(EventType.DELETE, "delete", withoutValue(key, pair), before);
+        }
+        return pair.getCreateRevision() == pair.getModRevision()
+                ? new WriteEvent(EventType.PUT, "create", withValue(key, pair), Optional.empty())
+                : new WriteEvent(EventType.PUT, "set", withValue(key, pair), before);
     }
 
     public static KeyEntry withValue(Key key, KeyValue pair) {

@@ -44,6 +44,9 @@ import java.util.stream.Collectors;
  * all other requests. The snapshot has no members, and its leases never expire. Thread-safe.
  */
 public final class SnapshotTransport implements V3Transport {
+    /** A placeholder, whose host name never resolves (RFC 2606). */
+    public static final Endpoint ENDPOINT = Endpoint.parse("http://snapshot.invalid");
+
     /**
      * The etcd version to report. It is the first version that orders progress notifications after events, as this
      * transport does.

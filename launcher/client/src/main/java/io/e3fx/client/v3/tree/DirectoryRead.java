@@ -35,7 +35,7 @@ import java.util.Set;
  * keep this cheap, a large subdirectory is skipped after one small page, whereas many small subdirectories are read in
  * large pages. If many pages remain, each request covers only a part of the range, called a window.
  */
-public final class DirectoryRead {
+final class DirectoryRead {
 
     /** The first page is small, because all of its keys may belong to a single subdirectory. */
     private static final int FIRST_PAGE = 100;
@@ -82,7 +82,7 @@ public final class DirectoryRead {
      *
      * @param directories receives the child directories that are found
      */
-    public static Lookup list(V3Calls calls, TreePath path, Listing listing, Set<TreePath> directories)
+    static Lookup list(V3Calls calls, TreePath path, Listing listing, Set<TreePath> directories)
             throws EtcdException, InterruptedException {
 
         boolean isRoot = path.isRoot();

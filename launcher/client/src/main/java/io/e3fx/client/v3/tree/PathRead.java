@@ -23,7 +23,7 @@ import java.util.List;
  * Scans the keys that a path of the tree stands for, and marks each {@linkplain TreePath#own own key}. Used once, by
  * one thread.
  */
-public final class PathRead {
+final class PathRead {
     private final V3Calls calls;
     private final RangeScan ranges;
     private final TreePath path;
@@ -35,7 +35,7 @@ public final class PathRead {
 
     private boolean hasKeysBelow;
 
-    public PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink<KeyRow> sink) {
+    PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink<KeyRow> sink) {
         this.calls = calls;
         this.ranges = ranges;
         this.path = path;
@@ -44,7 +44,7 @@ public final class PathRead {
     }
 
     /** See {@link Walk.Mode#SUBTREE}. */
-    public void subtree() throws EtcdException, InterruptedException {
+    void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable =
                 !path.isRoot() && !ranges.readable(ByteRange.only(key)).isEmpty();
@@ -69,7 +69,7 @@ public final class PathRead {
     }
 
     /** See {@link Walk.Mode#BELOW}. */
-    public void below() throws EtcdException, InterruptedException {
+    void below() throws EtcdException, InterruptedException {
         ranges.readPages(ranges.readable(ByteRange.of(path.range())), Paging.LARGE, wantsValues, (response, page) -> {
             for (KeyValue pair : response.getKvsList()) {
                 hasKeysBelow = true;

@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -15,54 +15,69 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
+import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.tree.ChangeStream;
-import io.e3fx.client.v3.tree.DirectoryRead;
-import io.e3fx.client.v3.tree.PathRead;
-import io.e3fx.client.v3.tree.TreeNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /** Derives the key tree from the separators in v3 keys. Thread-safe. */
-final class V3Tree extends V3Keys implements KeyAccess {
+public final class V3Tree extends V3Keys implements KeyAccess {
     /** The directories that have been listed; {@link ChangeStream} reports their changes. */
     private final Set<TreePath> directories;
 
-    /** The directory whose listing reloads the user's permissions; see {@link V3Client#keys(TreePath, Runnable)}. */
+    /** The directory whose listing reloads the user's permissions; see {@link #startingAt}. */
     private final Optional<TreePath> top;
 
     private final Runnable permissionsChanged;
 
-    V3Tree(
-            V3Client client,
+    public V3Tree(V3Calls calls) {
+        this(calls, ConcurrentHashMap.newKeySet(), Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
+    }
+
+    private V3Tree(
+            V3Calls calls,
             Set<TreePath> directories,
             Retries retries,
             Optional<TreePath> top,
             Runnable permissionsChanged) {
-        super(client, retries);
+        super(calls, retries);
         this.top = top;
         this.permissionsChanged = permissionsChanged;
         this.directories = directories;
     }
 
+    /** Returns a tree with brief retries that uses other calls, and shares the directories that have been listed. */
+    public V3Tree through(V3Calls others) {
+        return new V3Tree(others, directories, Retries.brief(others.scheduler()), top, permissionsChanged);
+    }
+
+    /**
+     * Returns a tree that reloads the user's permissions before each listing of {@code start}, and runs {@code
+     * onChange} if they have changed.
+     */
+    public KeyAccess startingAt(TreePath start, Runnable onChange) {
+        return new V3Tree(calls, directories, retries, Optional.of(start), onChange);
+    }
+
     @Override
     public KeyAccess withRetries(BooleanSupplier isCancelled) {
-        return new V3Tree(
-                client, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
+        return new V3Tree(calls, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
     }
 
     @Override
     public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return retries.read(() -> {
-            if (top.equals(Optional.of(directory)) && client.refreshPermissions()) {
+            if (top.equals(Optional.of(directory)) && calls.refreshPermissions()) {
                 permissionsChanged.run();
             }
             return DirectoryRead.list(calls, directory, listing, directories);
@@ -110,7 +125,8 @@ final class V3Tree extends V3Keys implements KeyAccess {
 
     @Override
     public TreePath locate(Key key) {
-        return TreeNodes.locate(TreePath.of(key.bytes(), calls.separator()), directories, top);
+        TreePath path = TreePath.of(key.bytes(), calls.separator());
+        return directories.contains(path) || top.equals(Optional.of(path)) ? path.own() : path;
     }
 
     @Override
@@ -124,7 +140,7 @@ final class V3Tree extends V3Keys implements KeyAccess {
                     "A watch on multiple ranges cannot be resumed",
                     path.toString(),
                     since,
-                    client.endpoints().getFirst());
+                    calls.rotation().endpoints().getFirst());
         }
         long first = since > 0
                 ? since

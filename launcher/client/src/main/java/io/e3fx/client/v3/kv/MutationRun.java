@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.kv;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -10,12 +10,12 @@ import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Step;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.Markers;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.tree.TreeNodes;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
@@ -253,8 +253,10 @@ final class MutationRun {
         Write write = part.write();
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
-                    ? Optional.of(
-                            new WriteOutcome.Conflict(write.key(), found.map(pair -> TreeNodes.stored(calls, pair))))
+                    ? Optional.of(new WriteOutcome.Conflict(
+                            write.key(),
+                            found.map(pair -> Markers.resolve(
+                                    Pairs.withValue(Pairs.key(pair.getKey()), pair), calls.separator()))))
                     : Optional.empty();
         }
         return Optional.of(

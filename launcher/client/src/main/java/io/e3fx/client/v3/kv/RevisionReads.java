@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;

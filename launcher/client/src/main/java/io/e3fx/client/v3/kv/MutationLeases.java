@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.kv;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;

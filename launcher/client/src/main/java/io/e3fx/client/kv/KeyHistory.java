@@ -1,6 +1,8 @@
-package io.e3fx.client.tree;
+package io.e3fx.client.kv;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -43,11 +45,11 @@ public interface KeyHistory {
     /**
      * Reads recent changes, oldest first for each key. Each has the previous value, if there was one, and no TTL.
      *
-     * @param key a key or directory; the root stands for all keys
-     * @param scope whether to include the keys below {@code key}
+     * @param key {@link Key#EMPTY} to read the changes of all keys
+     * @param below the range of a prefix that starts with the key, if its changes are wanted too
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */
-    Coverage past(TreePath key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    Coverage past(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException;
 }

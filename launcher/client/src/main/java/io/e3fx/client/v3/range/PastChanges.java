@@ -1,16 +1,14 @@
-package io.e3fx.client.v3.tree;
+package io.e3fx.client.v3.range;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyHistory;
-import io.e3fx.client.tree.KeyHistory.Coverage;
-import io.e3fx.client.tree.Watch;
-import io.e3fx.client.v3.range.RangeReader;
-import io.e3fx.client.v3.range.RangeWatch;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
@@ -56,10 +54,10 @@ public final class PastChanges {
     private static final long EMPTY_REVISION = 1;
 
     private final V3Calls calls;
-    private final Watch place;
+    private final Key watched;
     private final long newest;
     private final long maxRevisions;
-    private final Consumer<? super Event> sink;
+    private final Consumer<? super WriteEvent> sink;
     private long compacted;
 
     /** All changes of the current range up to this revision were delivered or are not wanted. */
@@ -70,22 +68,22 @@ public final class PastChanges {
      *
      * @param calls sends requests to a member that has applied {@code newest}
      */
-    public PastChanges(V3Calls calls, Watch place, long newest, long maxRevisions, Consumer<? super Event> sink) {
+    public PastChanges(V3Calls calls, Key watched, long newest, long maxRevisions, Consumer<? super WriteEvent> sink) {
         this.calls = calls;
-        this.place = place;
+        this.watched = watched;
         this.newest = newest;
         this.maxRevisions = maxRevisions;
         this.sink = sink;
     }
 
-    /** Delivers the changes that the user may read. */
-    public Coverage read() throws EtcdException, InterruptedException {
-        ByteString name = Pairs.bytes(place.key().bytes());
-        ByteRange below = ByteRange.of(place.key().range());
-        List<ByteRange> ranges = place.scope() == Watch.Scope.KEY ? List.of(ByteRange.only(name)) : ranges(name, below);
+    /** Delivers the changes to the key and to the range below it, as far as the user may read them. */
+    public Coverage read(Optional<ByteRange> below) throws EtcdException, InterruptedException {
+        ByteString name = Pairs.bytes(watched.bytes());
         boolean isConfirmed = true;
-        for (ByteRange range : ranges) {
-            isConfirmed &= read(range, key -> key.equals(name) || below.has(key));
+        for (ByteRange range : below.isEmpty() ? List.of(ByteRange.only(name)) : ranges(name, below.get())) {
+            isConfirmed &= read(
+                    range,
+                    key -> below.isEmpty() || key.equals(name) || below.get().has(key));
         }
         long before = before();
         return new Coverage(before == EMPTY_REVISION ? 1 : before + 1, newest, compacted > 0, isConfirmed);
@@ -123,8 +121,8 @@ public final class PastChanges {
             // that revision's deletions and previous values. The overlap also guarantees that a watch opened after a
             // full batch gets a response.
             long start = seen;
-            try (RangeWatch stream =
-                    RangeWatch.open(calls, List.of(range), place.key().toString(), start, /* wantsPrevious= */ true)) {
+            try (RangeWatch stream = RangeWatch.open(
+                    calls, List.of(range), watched.toString(calls.separator()), start, /* wantsPrevious= */ true)) {
                 follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {
@@ -180,7 +178,7 @@ public final class PastChanges {
                 revisions += pair.getModRevision() > revision ? 1 : 0;
                 revision = pair.getModRevision();
                 if (revision > seen && isWanted.test(pair.getKey())) {
-                    sink.accept(TreeNodes.event(TreeNodes.path(calls, pair.getKey()), event));
+                    sink.accept(Pairs.event(Pairs.key(pair.getKey()), event));
                 }
             }
             if (!fragment.getFragment()) {

@@ -1,4 +1,4 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** A client of the Lease service. Thread-safe. */
-final class V3LeaseAccess implements LeaseAccess {
+public final class V3LeaseAccess implements LeaseAccess {
 
     private static final int NOT_FOUND = 404;
 
     private final V3Calls calls;
 
-    V3LeaseAccess(V3Calls calls) {
+    public V3LeaseAccess(V3Calls calls) {
         this.calls = calls;
     }
 

@@ -1,10 +1,11 @@
-package io.e3fx.client.v3;
+package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
@@ -26,6 +27,7 @@ import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
@@ -40,14 +42,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Reads keys by ranges and writes them in guarded transactions. Thread-safe. */
-sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
-    final V3Client client;
-    final V3Calls calls;
-    final Retries retries;
+public class V3Keys implements KeyValues, Revisions {
+    protected final V3Calls calls;
+    protected final Retries retries;
 
-    V3Keys(V3Client client, Retries retries) {
-        this.client = client;
-        this.calls = client.calls();
+    protected V3Keys(V3Calls calls, Retries retries) {
+        this.calls = calls;
         this.retries = retries;
     }
 
@@ -61,7 +61,7 @@ sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
                         "permission denied",
                         key.toString(calls.separator()),
                         0,
-                        client.endpoints().getFirst());
+                        calls.rotation().endpoints().getFirst());
             }
             RangeResponse found =
                     new RangeReader(calls, 0).read(RangeRequest.newBuilder().setKey(name));
@@ -95,6 +95,29 @@ sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
         return new Counted(new KeyCount(keys, precision), reader.revision());
     }
 
+    /** Counts the readable keys of a range at one member, without a quorum. */
+    public static Reply<KeyCount> countAtMember(V3Calls calls, KeyRange counted)
+            throws EtcdException, InterruptedException {
+        Reply<?> before = calls.call(
+                V3Method.RANGE, calls.query().toBuilder().setSerializable(true).build());
+        V3Calls member = calls.via(before.endpoint());
+        long keys = 0;
+        ByteRange below = ByteRange.of(counted);
+        List<ByteRange> readable = calls.readableOf(below);
+        for (ByteRange range : readable) {
+            RangeRequest request = RangeRequest.newBuilder()
+                    .setKey(range.key())
+                    .setRangeEnd(range.rangeEnd())
+                    .setCountOnly(true)
+                    .setSerializable(true)
+                    .build();
+            keys += member.call(V3Method.RANGE, request).value().getCount();
+        }
+        KeyCount count = new KeyCount(
+                keys, below.without(readable).isEmpty() ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST);
+        return before.map(_ -> count);
+    }
+
     @Override
     public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         return retries.read(() -> readAllOnce(keys));
@@ -122,7 +145,7 @@ sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
 
     @Override
     public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        if (client.endpoints().contains(V3Client.SNAPSHOT)) {
+        if (calls.rotation().endpoints().contains(SnapshotTransport.ENDPOINT)) {
             // The leases of a snapshot never expire.
             return Optional.empty();
         }
@@ -147,11 +170,12 @@ sealed class V3Keys implements KeyValues, Revisions permits V3Tree {
 
     @Override
     public long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException {
-        return retries.read(
-                () -> client.count(KeyRange.withPrefix(delete.prefix())).value().keys()
-                        + (delete.prefix().isEmpty()
-                                ? 0
-                                : readAllOnce(List.of(delete.key())).size()));
+        return retries.read(() -> countAtMember(calls, KeyRange.withPrefix(delete.prefix()))
+                        .value()
+                        .keys()
+                + (delete.prefix().isEmpty()
+                        ? 0
+                        : readAllOnce(List.of(delete.key())).size()));
     }
 
     @Override

@@ -1,7 +1,8 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.Plan.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,20 +12,6 @@ import java.util.function.Predicate;
 
 /** A request to move or copy keys, as routes from sources to targets. Immutable. */
 public record Transfer(Kind kind, List<Route> routes) {
-
-    public enum Kind {
-        MOVE,
-        COPY,
-        /** Deleted keys are created again. */
-        RESTORE,
-        /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
-        IMPORT,
-        /**
-         * A copy from a snapshot. A key keeps its lease if the lease exists at the destination, and otherwise gets a
-         * new lease.
-         */
-        FROM_SNAPSHOT
-    }
 
     /** A source key or subtree, and its new path. */
     public record Route(TreePath source, TreePath target) {

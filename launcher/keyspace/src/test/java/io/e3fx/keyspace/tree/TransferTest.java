@@ -1,11 +1,11 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.plan.Transfer.Fault;
-import io.e3fx.keyspace.plan.Transfer.Kind;
-import io.e3fx.keyspace.plan.Transfer.Route;
+import io.e3fx.keyspace.plan.Plan.Kind;
+import io.e3fx.keyspace.tree.Transfer.Fault;
+import io.e3fx.keyspace.tree.Transfer.Route;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,29 @@
+package io.e3fx.client.tree;
+
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.WriteEvent;
+
+/** Shows a v3 {@linkplain KeyEntry#MARKER placeholder key} as the directory that it stands for. */
+public final class Markers {
+    private Markers() {}
+
+    /** Places a v3 entry in the tree. */
+    public static KeyNode node(TreePath path, Stored entry) {
+        return KeyEntry.isMarker(entry) ? new DirectoryNode(path, entry.modRevision()) : KeyNode.of(path, entry);
+    }
+
+    /** Places a change of a v3 key in the tree. */
+    public static Event event(TreePath path, WriteEvent change) {
+        return new Event(
+                change.type(),
+                change.label(),
+                node(path, change.node()),
+                change.prevNode().map(previous -> node(path, previous)));
+    }
+
+    /** Returns the entry, or the directory that it is a placeholder for. */
+    public static Stored resolve(KeyEntry entry, char separator) {
+        return node(TreePath.of(entry.key().bytes(), separator), entry).stored();
+    }
+}

@@ -1,0 +1,5 @@
+/** Implements the flat model on the v3 API: reads, guarded transactions and leases. */
+@NullMarked
+package io.e3fx.client.v3.kv;
+
+import org.jspecify.annotations.NullMarked;

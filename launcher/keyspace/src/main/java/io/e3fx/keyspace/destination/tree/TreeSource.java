@@ -1,0 +1,43 @@
+package io.e3fx.keyspace.destination.tree;
+
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.Subtree;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanSource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
+public record TreeSource(Subtree subtree, TreePath top, TreePath target) implements PlanSource {
+    /** Returns the sources as trees, for a preview or the v2 API. The keys of a flat source are split at slashes. */
+    public static List<TreeSource> of(List<PlanSource> sources) {
+        return sources.stream()
+                .map(source -> source instanceof TreeSource tree ? tree : split((Flat) source))
+                .toList();
+    }
+
+    private static TreeSource split(Flat source) {
+        List<KeyRow> rows = source.entries().stream()
+                .map(entry -> KeyRow.of(entry, TreePath.SLASH))
+                .toList();
+        return new TreeSource(Subtree.of(rows), TreePath.ROOT, TreePath.ROOT);
+    }
+
+    public TreePath targetOf(KeyNode node) {
+        return node.path().moved(top, target);
+    }
+
+    @Override
+    public Stream<PlanItem<KeyEntry>> puts() {
+        return subtree.keys().stream()
+                .map(row -> new PlanItem<>(row.entry(), targetOf(row).key(), PlanItem.TargetState.FREE));
+    }
+
+    @Override
+    public boolean hasPrefixes() {
+        return subtree.prefixCount(top) > 0;
+    }
+}

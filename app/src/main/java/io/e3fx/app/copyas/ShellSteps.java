@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease. A request that
- * needs a new lease holds the negated TTL in seconds in place of the lease ID (see {@link io.e3fx.client.v3.kv.KeyCalls}).
+ * needs a new lease holds the negated TTL in seconds in place of the lease ID (see {@code KeyCalls}).
  * Immutable.
  *
  * @param user empty for anonymous requests

@@ -37,7 +37,7 @@ public interface Targets {
         return puts().stream();
     }
 
-    /** Keeps the puts of these keys that are not blocked, and the items that they need. */
+    /** Keeps only the unblocked puts with these target keys, and the directories that those puts need. */
     default Targets only(Set<Key> keys) {
         return with(PlanItem.writable(puts(), keys));
     }

@@ -44,7 +44,7 @@ final class CsvFile {
 
     private CsvFile() {}
 
-    /** Starts with a byte-order mark, without which spreadsheets do not detect UTF-8. */
+    /** Writes the table after a byte-order mark, without which spreadsheets do not detect UTF-8. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
         out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {

@@ -19,7 +19,10 @@ final class EntryCollector {
     private Naming naming = Naming.RELATIVE;
     private int count;
 
-    /** Without a spool, entries stay in memory, and duplicate names and entries beyond the limit are rejected. */
+    /**
+     * Creates a collector. Without a spool, entries stay in memory, and duplicate names and entries beyond the limit
+     * are rejected.
+     */
     EntryCollector(Optional<Spool> spool) {
         this.spool = spool;
     }
@@ -49,7 +52,7 @@ final class EntryCollector {
         losses.add(loss, name);
     }
 
-    /** Marks the entries as the absolute keys of a range that has this many. */
+    /** Marks the names as absolute keys, and records a loss if the file has fewer than {@code rangeCount} keys. */
     void endRange(int rangeCount) {
         naming = Naming.WHOLE;
         if (rangeCount > count) {

@@ -151,7 +151,9 @@ public final class ExportAdapter {
         };
     }
 
-    /** Returns a sort key that keeps each directory's entries together, with directories in order of first appearance. */
+    /**
+     * Returns a sort key that keeps each directory's entries together, with directories in order of first appearance.
+     */
     private Bytes nestedOrder(String name) {
         String[] names = separated.split(name, -1);
         ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);

@@ -22,8 +22,8 @@ import java.util.function.IntConsumer;
 
 /**
  * The keys of an export, read from the cluster once for all formats. Files list the keys of a directory first, then its
- * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread fills
- * it; after that any thread may read.
+ * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread
+ * fills the source; after that any thread may read.
  */
 public final class ExportSource implements TreeSink, AutoCloseable {
 
@@ -62,7 +62,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         this.progress = progress;
     }
 
-    /** Creates a source for a v3 directory, whose names lose exactly this prefix, which may be empty. */
+    /**
+     * Creates a source for a v3 directory. Exactly this prefix, which may be empty, is stripped from relative names.
+     */
     public static ExportSource below(Bytes prefix, char separator, IntConsumer progress) {
         ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true, progress);
         source.exactPrefix = Optional.of(prefix);

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A key as stored in a file. Immutable.
  *
- * @param name the path relative to the exported directory, using the cluster's separator
+ * @param name an absolute or relative key (see {@link FileContents.Naming}), with the cluster's separator
  * @param ttl absent if the key does not expire
  */
 public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {

@@ -23,7 +23,7 @@ enum JsonShape {
 
     private static final int MAX_DEPTH = 3;
 
-    /** Only a document of keys has this many different paths. */
+    /** Detection stops at this many distinct paths, because only a {@link #KEYS} document has so many. */
     private static final int MAX_PATHS = 1_000;
 
     private static final Pattern ETCDCTL_PATH = Pattern.compile("(/header|/kvs/\\*)?:object|/kvs:array"
@@ -35,7 +35,7 @@ enum JsonShape {
     private static final Set<String> GATEWAY_HEADER =
             Set.of("/header/cluster_id:string", "/header/member_id:string", "/header/revision:string");
 
-    /** Reads a valid document. */
+    /** Detects the shape of a document, which must be valid JSON. */
     static JsonShape of(JsonParser in) {
         Set<String> paths = new HashSet<>();
         in.nextToken();

@@ -31,7 +31,7 @@ public final class KeyFiles {
         if (Files.isDirectory(place)) {
             readFolder(place, "", separator, entries);
         } else if (entries.isBounded() || !Files.isRegularFile(place)) {
-            // A pipe can be read only once.
+            // Buffer the content: this enforces the size limit, and a pipe can be read only once.
             byte[] bytes = UserFiles.bytes(place);
             read(place, () -> new ByteArrayInputStream(bytes), separator, entries);
         } else {

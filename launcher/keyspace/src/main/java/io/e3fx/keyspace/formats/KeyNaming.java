@@ -16,7 +16,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Turns the entries of a file into keys of a cluster. Immutable. */
+/**
+ * Turns the entries of a file into keys of a cluster. Immutable.
+ *
+ * @param hasTextPaths whether keys are normalized absolute paths, as in v2
+ */
 public record KeyNaming(boolean hasTextPaths, char separator) {
 
     /**
@@ -36,8 +40,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     /**
      * The keys of a file.
      *
-     * @param mayOmit tests whether a key that is missing from the file may still exist in the cluster that it was
-     *     exported from
+     * @param mayOmit tests whether a key that is missing from the file may still exist in the cluster that the file
+     *     was exported from
      */
     public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses) {}
 

@@ -4,7 +4,7 @@ package io.e3fx.keyspace.formats;
 public enum Loss {
     /** The key is transferred without its TTL. */
     TTL,
-    /** The key is omitted because the format does not support binary data. */
+    /** The key is omitted because the format cannot represent its bytes or its nesting depth. */
     BYTES,
     /** The key has another name in the file. */
     RENAMED,

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The validated keys of a file of any size, sorted in temporary storage. Later changes to the file do not affect them.
- * A failure of that storage surfaces as {@link UncheckedIOException}.
+ * The validated keys of a file of any size, sorted in temporary storage. Later changes to the file do not affect the
+ * keys. A failure of that storage surfaces as {@link UncheckedIOException}.
  */
 public final class SpooledFile implements AutoCloseable {
 
@@ -30,12 +30,12 @@ public final class SpooledFile implements AutoCloseable {
     private final Bytes start;
     private final Losses losses;
 
-    /** Reads a file or a folder whose names are whole keys. Blocks. */
+    /** Reads a file or a folder whose names are absolute keys. Blocks. */
     public SpooledFile(Path place) throws InvalidFileException {
         this(place, "", TreePath.SLASH);
     }
 
-    /** Reads a file or a folder, and places its keys in the directory, as the user typed it. Blocks. */
+    /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
     public SpooledFile(Path place, String directory, char separator) throws InvalidFileException {
         this.separator = separator;
         KeyNaming naming = new KeyNaming(false, separator);

@@ -79,7 +79,7 @@ final class TextFile {
         return length;
     }
 
-    /** Ignores leading whitespace. */
+    /** Whether this is the first character after any leading whitespace. */
     boolean startsWith(char c) {
         return firstVisible == c;
     }

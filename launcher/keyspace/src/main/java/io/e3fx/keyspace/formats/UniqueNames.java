@@ -17,12 +17,12 @@ final class UniqueNames implements AutoCloseable {
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
     /**
-     * Names are assigned to directories first, then to keys that can keep their name, then to the remaining keys in
-     * order.
+     * The rank offset of keys that keep their name. Names are assigned to directories first, then to keys that can keep
+     * their name, then to the remaining keys in order.
      */
-    private static final long FIRST_TURN = 1L << Integer.SIZE;
+    private static final long UNCHANGED_RANK = 1L << Integer.SIZE;
 
-    private static final long SECOND_TURN = 2 * FIRST_TURN;
+    private static final long RENAMED_RANK = 2 * UNCHANGED_RANK;
 
     private static final Bytes UNCHANGED = Bytes.of("unchanged");
 
@@ -66,10 +66,10 @@ final class UniqueNames implements AutoCloseable {
         }
         previous = name;
         if (isUnchanged) {
-            add(name, FIRST_TURN + count, UNCHANGED);
+            add(name, UNCHANGED_RANK + count, UNCHANGED);
         }
         if (!isUnchanged || format.isTree()) {
-            add(name, SECOND_TURN + count, isUnchanged ? UNCHANGED : Bytes.EMPTY);
+            add(name, RENAMED_RANK + count, isUnchanged ? UNCHANGED : Bytes.EMPTY);
         }
         count++;
     }
@@ -98,13 +98,13 @@ final class UniqueNames implements AutoCloseable {
             }
             int wanted = claim.entry().name().size();
             boolean keepsName = claim.entry().value().equals(UNCHANGED) && !directories.get(wanted);
-            if (claim.rank() < FIRST_TURN) {
+            if (claim.rank() < UNCHANGED_RANK) {
                 directories.set(wanted);
                 taken.set(wanted);
-            } else if (keepsName == (claim.rank() < SECOND_TURN)) {
+            } else if (keepsName == (claim.rank() < RENAMED_RANK)) {
                 int free = taken.nextClearBit(wanted);
                 taken.set(free);
-                long position = claim.rank() % FIRST_TURN;
+                long position = claim.rank() % UNCHANGED_RANK;
                 suffixes.add(
                         Bytes.EMPTY,
                         (position << Integer.SIZE) + free - wanted,

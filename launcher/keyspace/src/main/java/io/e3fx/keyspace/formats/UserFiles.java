@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /** Reads the files that a user supplies. Methods that take a path block. Stateless. */
 public final class UserFiles {
 
-    /** Enough for the longest text in UTF-16. */
+    /** The maximum file size, which fits {@link Formats#MAX_CHARACTERS} in UTF-16. */
     public static final int MAX_BYTES = 2 * Formats.MAX_CHARACTERS;
 
     /** Characters that some operating systems forbid in file names. */
@@ -28,8 +28,8 @@ public final class UserFiles {
     private UserFiles() {}
 
     /** Converts a name to a file name that is valid on every operating system. */
-    public static String fileName(String called) {
-        String name = called.replaceAll(ILLEGAL_CHARACTERS, "_").replaceFirst(DEVICE, "$1_");
+    public static String fileName(String original) {
+        String name = original.replaceAll(ILLEGAL_CHARACTERS, "_").replaceFirst(DEVICE, "$1_");
         if (isMetadata(name)) {
             // A folder import would skip a file with this name as metadata.
             return name + "_";

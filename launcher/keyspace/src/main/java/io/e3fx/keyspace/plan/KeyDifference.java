@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The difference between the current and the desired state of a key. Immutable.
  *
- * @param key the destination path
- * @param here the current state
+ * @param key the key at the destination
+ * @param here the current entry; for {@code SAME}, the wanted entry
  * @param wanted the desired state
  * @param blocker why the key is blocked, if it is
  */
@@ -20,7 +20,7 @@ public record KeyDifference(
     public enum Kind {
         /** The key exists only at the source. */
         NEW,
-        /** The value or the TTL differs. */
+        /** The values differ, or at least one of the keys expires and they do not share a lease. */
         CHANGED,
         /** The key exists only at the destination. */
         ONLY_IN_TARGET,

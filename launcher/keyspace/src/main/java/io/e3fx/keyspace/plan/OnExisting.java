@@ -4,7 +4,7 @@ package io.e3fx.keyspace.plan;
 public enum OnExisting {
     /** Leaves the source and the destination unchanged. */
     SKIP,
-    /** Replaces the key, unless it was created or modified after planning. */
+    /** Replaces the key, unless it has changed since planning. */
     OVERWRITE,
     /** Stops the task. */
     STOP

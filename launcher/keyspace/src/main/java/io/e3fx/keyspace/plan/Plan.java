@@ -154,7 +154,7 @@ public record Plan(
         return targets.items().findAny().isPresent();
     }
 
-    /** Whether an existing key prevents the whole plan. */
+    /** Whether nothing may be written, because a target exists and the policy is {@link OnExisting#STOP}. */
     boolean isStopped() {
         return onExisting == OnExisting.STOP && count(TargetState.TAKEN) > 0;
     }
@@ -194,7 +194,7 @@ public record Plan(
                 .filter(lease -> lease != 0);
     }
 
-    /** How many existing keys are detached from their lease if they are replaced. */
+    /** Counts the existing keys that overwriting would detach from their lease. */
     public int detachedCount() {
         return countPuts(item -> item.existing()
                 .filter(node -> node.lease() != 0 && !sharesLease(item.source(), node, kind))

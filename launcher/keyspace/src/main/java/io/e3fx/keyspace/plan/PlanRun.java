@@ -35,8 +35,8 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 
 /**
- * Applies the puts of a plan and then its deletes. Each key is one group: the put of its target and, for a move, the delete of its
- * source. Both are guarded by what the plan has read.
+ * Applies the puts of a plan and then its deletes. Each key is one group: the put of its target and, for a move, the
+ * delete of its source. Both are guarded by what the plan has read.
  */
 public final class PlanRun implements Job {
     private final KeyAccess keys;

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Builds plans by comparing the desired entries with the current entries of a keyspace. Never writes. Immutable.
+ * Builds plans by comparing the wanted entries with the current entries of a keyspace. Never writes. Immutable.
  */
 public final class Planner {
     private final KeyAccess keys;
@@ -40,8 +40,8 @@ public final class Planner {
     }
 
     /**
-     * Whether a read failed because its path does not exist. Returns false if the name contains U+FFFD, because the key
-     * may exist under its original name, which is not valid UTF-8.
+     * Whether a read failed because the key or prefix does not exist. Returns false if the name contains U+FFFD,
+     * because the key may exist under its original name, which is not valid UTF-8.
      */
     public static boolean isMissing(EtcdException failure) {
         return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));
@@ -64,7 +64,7 @@ public final class Planner {
                         return item.blocked(Blocked.Reason.DUPLICATE);
                     }
                     return item.existing()
-                                    .filter(current -> isCopied(item.source(), current, kind))
+                                    .filter(current -> isAlreadyCopied(item.source(), current, kind))
                                     .isPresent()
                             ? new PlanItem<>(item.source(), item.target(), TargetState.SAME)
                             : item;
@@ -85,7 +85,7 @@ public final class Planner {
                 .withUnreadableTargets(targets.unreadable());
     }
 
-    private static boolean isCopied(KeyEntry source, KeyEntry target, Plan.Kind kind) {
+    private static boolean isAlreadyCopied(KeyEntry source, KeyEntry target, Plan.Kind kind) {
         return kind != Plan.Kind.MOVE
                 && source.value().equals(target.value())
                 && ((!source.expires() && !target.expires()) || Plan.sharesLease(source, target, kind));

@@ -20,12 +20,12 @@ public final class TtlRequests {
 
     private TtlRequests() {}
 
-    /** Sets the TTL and notifies watchers. */
+    /** Sets the TTL by writing the value again, which notifies watchers. */
     public static Write set(Stored node, Duration time) {
         return withTtl(node, Ttl.of(time));
     }
 
-    /** Sets the TTL without notifying watchers. */
+    /** Sets the TTL without resending the value. In v2, watchers are not notified. */
     public static Write refresh(Stored node, Duration time) {
         return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(time));
     }
@@ -39,7 +39,7 @@ public final class TtlRequests {
         return withTtl(node, Ttl.NONE);
     }
 
-    /** The time that remains until the expiration, plus {@code more}. */
+    /** Returns the time until the expiration plus {@code more}, and at least one second. */
     public static Duration extended(Instant expiration, Duration more, Instant now) {
         Duration whole =
                 expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;

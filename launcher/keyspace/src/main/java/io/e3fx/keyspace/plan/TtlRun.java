@@ -41,8 +41,8 @@ public final class TtlRun implements Job {
     public enum Notice {
         NOTIFY,
         /**
-         * Uses {@code refresh=true}, which neither resends values nor notifies watchers. Ignored for {@link
-         * Change.Remove}.
+         * Does not resend the values. In v2, this uses {@code refresh=true}, and watchers are not notified. Ignored for
+         * {@link Change.Remove}.
          */
         QUIET
     }
@@ -106,13 +106,13 @@ public final class TtlRun implements Job {
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
         // Fewer steps than targets means that the task was cancelled while it was still reading.
-        boolean isCut = report.totalCount() < targets.size() && report.end() == TaskReport.End.COMPLETE;
+        boolean wasCancelled = report.totalCount() < targets.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),
                 targets.size(),
                 report.applied(),
                 report.failures(),
-                isCut ? TaskReport.End.CANCELLED : report.end());
+                wasCancelled ? TaskReport.End.CANCELLED : report.end());
     }
 
     private Optional<TaskFailure> blocker(Stored node, char separator) {

@@ -1,4 +1,4 @@
-/** Plans and runs move, copy, import, restore and delete. */
+/** Plans and runs move, copy, import, restore, delete and TTL changes. */
 @NullMarked
 package io.e3fx.keyspace.plan;
 

@@ -86,19 +86,19 @@ public final class Formats {
         if (!(result instanceof Reformatted.Done(String text))) {
             return result;
         }
-        String after = framed(value, text);
+        String after = withOriginalLineEndings(value, text);
         return rules.check(after) instanceof FormatCheck.Valid && rules.isSame(value, after)
                 ? new Reformatted.Done(after)
                 : new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
     }
 
     /** Applies the original value's byte order mark and line endings to the text. */
-    private static String framed(String value, String text) {
+    private static String withOriginalLineEndings(String value, String text) {
         String lines = text.replace("\r\n", "\n");
-        boolean isOpen = !value.endsWith("\n");
-        if (isOpen && lines.endsWith("\n")) {
+        boolean lacksFinalNewline = !value.endsWith("\n");
+        if (lacksFinalNewline && lines.endsWith("\n")) {
             lines = lines.substring(0, lines.length() - 1);
-        } else if (!isOpen && !lines.endsWith("\n")) {
+        } else if (!lacksFinalNewline && !lines.endsWith("\n")) {
             lines += "\n";
         }
         return (value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")

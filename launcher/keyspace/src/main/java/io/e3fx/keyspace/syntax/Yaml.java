@@ -193,7 +193,7 @@ final class Yaml implements FormatRules {
         return scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
     }
 
-    /** Whether the scalar is an omitted value. */
+    /** Whether the scalar is a missing value, as in {@code key:}. */
     private static boolean isOmitted(ScalarEvent scalar) {
         return scalar.isPlain()
                 && scalar.getTag().isEmpty()

@@ -98,7 +98,7 @@ public final class MutationTask {
         tally = tally.and(more);
     }
 
-    /** Adds a step that cannot be done. */
+    /** Adds a step to the total and reports it as failed, without sending anything. */
     public void skip(TaskFailure failure) {
         count(0, 1);
         fail(failure);
@@ -141,7 +141,7 @@ public final class MutationTask {
     }
 
     /**
-     * Why a write was not applied.
+     * Returns why a write was not applied.
      *
      * @param wanted what the key should have become; absent for a delete
      */

@@ -6,20 +6,23 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Stored;
 import java.util.Optional;
 
-/** The reason why a task left a key unchanged. Immutable. */
+/** The reason why a task did not change a key, or cannot confirm that it did. Immutable. */
 public sealed interface TaskFailure {
 
     Key key();
 
     /**
-     * The key was modified after it was read.
+     * The key was modified or deleted after it was read.
      *
      * @param wanted the intended state; absent for a delete
      * @param now the current state; absent if the key does not exist or could not be read
      */
     record Changed(Key key, Optional<Stored> wanted, Optional<Stored> now) implements TaskFailure {}
 
-    /** Keys under the prefix were modified after they were read, and the others could not be deleted one by one. */
+    /**
+     * Keys under the prefix were modified after they were read, and the unmodified keys could not be deleted one by
+     * one.
+     */
     record PrefixChanged(Key key) implements TaskFailure {}
 
     /** A key or directory with that name already exists. */

@@ -3,7 +3,7 @@ package io.e3fx.keyspace.task;
 /**
  * Describes a task or journal entry. Immutable.
  *
- * @param subject the affected path
+ * @param subject the affected keys, as text for display
  */
 public record TaskLabel(Activity activity, String subject) {
 
@@ -17,6 +17,7 @@ public record TaskLabel(Activity activity, String subject) {
         /** Selected differences of a comparison are applied, which may delete keys. */
         COMPARE,
         DELETE,
+        /** Local files are imported as values. */
         FILES,
         TTL,
         /** Earlier values are restored. */

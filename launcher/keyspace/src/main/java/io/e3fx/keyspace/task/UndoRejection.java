@@ -6,11 +6,13 @@ public enum UndoRejection {
     TOO_LARGE,
     /** The contents of the deleted directory could not be read. */
     UNREAD,
-    /** A key became a directory, which no single request can reverse. */
+    /** A v2 directory replaced a key or the reverse, which no single request can undo. */
     OTHER_KIND,
     /** The key would have expired by now. */
     EXPIRED,
-    /** The key holds the only copy of a moved value, because the value could not be written to the other path. */
+    /**
+     * The key may hold the only copy of a moved value, because the outcome of the other write of the move is unknown.
+     */
     ONLY_COPY,
     /** The request was sent, but no response arrived. */
     OUTCOME_UNKNOWN

@@ -22,7 +22,7 @@ public record Transfer(Kind kind, List<Route> routes) {
          */
         public boolean mayComeFrom(TreePath key, List<KeyRange> ranges) {
             TreePath origin = key.moved(/* source= */ target, /* target= */ source);
-            // In these cases several source keys can map to the same target, so the origin is uncertain.
+            // To or from the root, or with different separators, several source keys can have the same target.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
             return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin.key()));
         }
@@ -45,7 +45,8 @@ public record Transfer(Kind kind, List<Route> routes) {
     }
 
     /**
-     * Transfers the sources into a directory, keeping their names. A source nested in another moves with its ancestor.
+     * Returns a transfer of the sources into a directory, keeping their names. A source nested in another moves with
+     * its ancestor.
      *
      * @param separator the destination's separator
      */
@@ -57,7 +58,7 @@ public record Transfer(Kind kind, List<Route> routes) {
                         .toList());
     }
 
-    /** Transfers one key or directory to the given path. */
+    /** Returns a transfer of one key or directory to the given path. */
     public static Transfer to(Kind kind, TreePath source, TreePath target) {
         return new Transfer(kind, List.of(new Route(source, target)));
     }

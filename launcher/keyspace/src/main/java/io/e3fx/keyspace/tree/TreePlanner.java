@@ -142,7 +142,7 @@ public final class TreePlanner {
         return compareInPlace(snapshot, Plan.Kind.FROM_SNAPSHOT, paths);
     }
 
-    /** Compares paths at an earlier revision, whose TTLs are unknown, with the same paths in this keyspace. */
+    /** Compares paths at an earlier revision with their current state. Past TTLs are unknown. */
     public Differences compareRevision(KeyAccess past, List<TreePath> paths)
             throws EtcdException, InterruptedException {
         return compareInPlace(past, Plan.Kind.RESTORE, paths);

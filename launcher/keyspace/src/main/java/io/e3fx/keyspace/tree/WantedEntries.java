@@ -7,7 +7,7 @@ import java.util.List;
  * The sources of a transfer. Immutable.
  *
  * @param sources one subtree per route
- * @param skippedFiles the local files that have no entry
+ * @param skippedFiles the names of the local files that cannot be imported
  */
 public record WantedEntries(List<Subtree> sources, List<String> skippedFiles) {
     public WantedEntries {

@@ -1,4 +1,4 @@
-/** Reads a tree of local folders as the source of a plan. */
+/** Translates selections in the key tree, and local folders, into the keys of a plan or a TTL change. */
 @NullMarked
 package io.e3fx.keyspace.tree;
 

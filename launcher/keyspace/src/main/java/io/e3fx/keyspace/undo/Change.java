@@ -121,7 +121,7 @@ public record Change(
         };
     }
 
-    /** The state that an undo or redo restores; absent if it deletes the key. */
+    /** The state that an undo or redo restores; absent if the undo or redo deletes the key. */
     Optional<Stored> target(Journal.Direction direction) {
         return direction == Journal.Direction.UNDO ? before : after;
     }

@@ -25,26 +25,25 @@ public final class Journal {
     private final PVector<JournalEntry> entries;
     private final PVector<Long> undone;
     private final PMap<NodeVersion, Stored> restored;
-    private final long characters;
+    private final long sizeBytes;
 
     private Journal(
             JournalLimits limits,
             PVector<JournalEntry> entries,
             PVector<Long> undone,
             PMap<NodeVersion, Stored> restored,
-            long characters) {
+            long sizeBytes) {
         this.limits = limits;
         this.entries = entries;
         this.undone = undone;
         this.restored = restored;
-        this.characters = characters;
+        this.sizeBytes = sizeBytes;
     }
 
     public static Journal empty(JournalLimits limits) {
         return new Journal(limits, TreePVector.empty(), TreePVector.empty(), HashTreePMap.empty(), 0);
     }
 
-    /** Oldest first. */
     public List<JournalEntry> entries() {
         return entries;
     }
@@ -90,7 +89,7 @@ public final class Journal {
             next = entries.plus(at, JournalEntry.of(number, label, done));
         }
         long size = done.stream().mapToLong(item -> item.change().size()).sum();
-        return new Journal(limits, next, TreePVector.empty(), restored, characters + size).trimmed();
+        return new Journal(limits, next, TreePVector.empty(), restored, sizeBytes + size).trimmed();
     }
 
     /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
@@ -111,7 +110,7 @@ public final class Journal {
                 entries.with(position, entry),
                 entry.hasAny(JournalEntry.State.UNDONE) ? stack.plus(number) : stack,
                 versions,
-                characters);
+                sizeBytes);
     }
 
     /** Records that the given items could not be undone or redone. */
@@ -121,21 +120,21 @@ public final class Journal {
             return this;
         }
         if (direction == Direction.REDO) {
-            return new Journal(limits, entries, undone.minus((Object) number), restored, characters);
+            return new Journal(limits, entries, undone.minus((Object) number), restored, sizeBytes);
         }
         JournalEntry entry = entries.get(position);
         for (int item : items) {
             entry = entry.with(item, JournalEntry.State.REJECTED);
         }
-        return new Journal(limits, entries.with(position, entry), undone, restored, characters);
+        return new Journal(limits, entries.with(position, entry), undone, restored, sizeBytes);
     }
 
     private Journal trimmed() {
         PVector<JournalEntry> retained = entries;
         PVector<Long> stack = undone;
         PMap<NodeVersion, Stored> versions = restored;
-        long size = characters;
-        while (retained.size() > 1 && (retained.size() > limits.maxEntries() || size > limits.maxCharacters())) {
+        long size = sizeBytes;
+        while (retained.size() > 1 && (retained.size() > limits.maxEntries() || size > limits.maxBytes())) {
             JournalEntry oldest = retained.getFirst();
             for (JournalEntry.Item item : oldest.items()) {
                 size -= item.change().size();

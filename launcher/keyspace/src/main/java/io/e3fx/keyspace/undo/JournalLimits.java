@@ -5,21 +5,21 @@ import io.e3fx.client.kv.ReadBounds;
 /**
  * Limits on the undo history. Immutable.
  *
- * @param maxEntries older entries are evicted, which keeps the list fast
- * @param maxCharacters the total size of keys and values, at up to two bytes per character. The newest entry is always
+ * @param maxEntries the number of entries to keep; older ones are evicted, so that the list stays fast
+ * @param maxBytes the total size of keys and values. The newest entry is always
  *     kept; the plan limits bound its size
  * @param captured how much of a deleted directory is read for undo; more would take too much time and memory
  */
-public record JournalLimits(int maxEntries, long maxCharacters, ReadBounds captured) {
+public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captured) {
 
     public JournalLimits {
-        if (maxEntries < 1 || maxCharacters < 1) {
+        if (maxEntries < 1 || maxBytes < 1) {
             throw new IllegalArgumentException("limits must be positive");
         }
     }
 
     /**
-     * Returns the default limits: 1,000 entries, 32 million characters, and 10,000 keys or 16 MiB per deleted
+     * Returns the default limits: 1,000 entries, 32 MiB, and 10,000 keys or 16 MiB per deleted
      * directory.
      */
     public static JournalLimits defaults() {

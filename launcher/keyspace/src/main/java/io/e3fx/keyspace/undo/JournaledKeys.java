@@ -44,7 +44,7 @@ public final class JournaledKeys extends ForwardingReads {
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
 
-    /** The first key that a v3 request writes, in its path followed by its body. */
+    /** Finds the first key that a v3 request writes. The input is the request's path followed by its body. */
     private static final Pattern WRITTEN_KEY = Pattern.compile(
             "(put|delete_?range)(?:\":)?\\{\"key\":\"((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)\"");
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /**
-     * The number of writes remembered, which is the most that one copy or delete can make. The editor looks up a change
+     * The number of revisions remembered, which equals the key limit of a plan. The editor looks up a change
      * long before it is evicted.
      */
     static final int MAX_ENTRIES = 10_000;

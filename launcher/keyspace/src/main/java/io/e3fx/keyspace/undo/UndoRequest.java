@@ -70,7 +70,8 @@ sealed interface UndoRequest {
     }
 
     /**
-     * Restores the value and keeps the lease. An elapsed TTL is no obstacle, because the lease may have been renewed.
+     * Restores the value and keeps the lease. This is attempted even if the recorded TTL has run out, because the lease
+     * may have been renewed.
      */
     private static UndoRequest keepTtl(Stored from, Stored to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();

@@ -63,7 +63,7 @@ public final class UndoRun implements Job {
                 .toList();
     }
 
-    /** Whether the undo or redo only deletes, and so needs no space. */
+    /** Whether the undo or redo only deletes, and so works when the space quota is exceeded. */
     public static boolean onlyDeletes(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isPending(item, direction))

@@ -40,7 +40,7 @@ public final class DirectoryWrites {
         return node instanceof DirectoryNode ? Optional.of(node.key()) : Optional.empty();
     }
 
-    /** Returns the failure for an error that only v2 reports. */
+    /** Converts an error that only v2 reports to a failure; empty for any other outcome. */
     public static Optional<TaskFailure> failure(Mutation.Step failed) {
         Key key = failed.write().key();
         return switch (errorCode(failed.outcome())) {

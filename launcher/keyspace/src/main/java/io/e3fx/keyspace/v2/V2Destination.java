@@ -38,7 +38,9 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A v2 keyspace, in which a name is either a key or a directory, and directories are created and removed explicitly. */
+/**
+ * A v2 keyspace, in which a name is either a key or a directory, and directories are created and removed explicitly.
+ */
 public record V2Destination(KeyAccess keys) implements Destination {
     /**
      * The limits for counting a directory, which in v2 requires listing it: 100,000 entries plus the directory itself.
@@ -95,7 +97,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 .toList());
         Map<TreePath, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
-            Wanted inside = new Wanted(targets);
+            TargetListing inside = new TargetListing(targets);
             list(unread.pop(), inside).ifPresent(found -> existing.put(found.path(), found));
             for (KeyNode child : inside.children) {
                 existing.put(child.path(), child);
@@ -167,11 +169,11 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     /** Collects only the children that are targets of the plan, because the directory may be very large. */
-    private static final class Wanted implements Listing {
+    private static final class TargetListing implements Listing {
         private final Set<TreePath> targets;
         private final List<KeyNode> children = new ArrayList<>();
 
-        Wanted(Set<TreePath> targets) {
+        TargetListing(Set<TreePath> targets) {
             this.targets = targets;
         }
 

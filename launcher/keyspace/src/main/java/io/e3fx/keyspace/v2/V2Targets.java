@@ -40,7 +40,10 @@ public record V2Targets(
         List<PlanItem<DirectoryNode>> directories,
         boolean areWritten)
         implements Targets {
-    /** Adds the directories that the sources store to the targets of a v3 destination. Returns others unchanged. */
+    /**
+     * Adds the sources' stored directories to the targets of a v3 destination. The targets of a v2 destination already
+     * have them, and are returned unchanged.
+     */
     public static Targets adapt(Targets targets, List<PlanSource> wanted) {
         if (targets instanceof V2Targets) {
             return targets;
@@ -95,27 +98,28 @@ public record V2Targets(
         List<PlanItem<DirectoryNode>> skipped =
                 directories.stream().filter(isPossible.negate()).toList();
         Set<Key> kept = sourceAncestors(puts.skipped(), skipped.stream());
-        Predicate<PlanItem<DirectoryNode>> isWhole =
+        Predicate<PlanItem<DirectoryNode>> hasNoSkippedContents =
                 item -> !kept.contains(item.source().key());
         // Report a skipped directory only if none of its contents are reported.
         skipped.stream()
-                .filter(isWhole)
+                .filter(hasNoSkippedContents)
                 .forEach(item -> item.blocker()
                         .ifPresentOrElse(
                                 skip,
                                 () -> skip.accept(
                                         new TaskFailure.Expired(item.source().key()))));
         // A directory is not created if all of its contents are skipped.
-        Set<Key> needed = sourceAncestors(puts.sent(), possible.stream().filter(isWhole));
+        Set<Key> needed = sourceAncestors(puts.sent(), possible.stream().filter(hasNoSkippedContents));
         List<Step> steps = new ArrayList<>();
         for (PlanItem<DirectoryNode> item : possible) {
             List<Write> writes = new ArrayList<>();
             if (item.place() == TargetState.FREE
-                    && (isWhole.test(item) || needed.contains(item.source().key()))) {
+                    && (hasNoSkippedContents.test(item)
+                            || needed.contains(item.source().key()))) {
                 writes.add(new DirectoryWrite.Create(
                         item.target(), puts.ttl().apply(item.source()).orElseThrow()));
             }
-            if (puts.isMove() && isWhole.test(item)) {
+            if (puts.isMove() && hasNoSkippedContents.test(item)) {
                 writes.add(new DirectoryWrite.Delete(item.source().key()));
             }
             if (!writes.isEmpty()) {
@@ -131,7 +135,7 @@ public record V2Targets(
                 others.map(item -> item.source().path())));
     }
 
-    /** Finds the rows of the items, because a key alone tells neither its separator nor whether it is an own key. */
+    /** Looks up the paths of the items in the sources, because a key has neither a separator nor an own-key flag. */
     private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<TreeSource, KeyRow, TreePath> path) {
         Set<Key> keys = items.stream().map(item -> item.source().key()).collect(Collectors.toSet());
         return sources.stream()

@@ -47,7 +47,7 @@ class SpooledFileTest {
                 "---\na: ~\nb: [{c: 1}]\nd: {}\ne: !!binary /w==\nf: &s 0123\ng: *s\n...\n",
                 "&top {a: {b: 1}}"
             })
-    void streamsTheSameYamlKeysAsTheApp(String text) throws Exception {
+    void streamedYamlHasTheSameKeysAsYamlReadInMemory(String text) throws Exception {
         Path file = Files.writeString(folder.resolve("x.yaml"), text);
         FileContents expected = KeyFiles.read(file, '/');
         assertThat(read(file, "")).containsExactlyInAnyOrderElementsOf(expected.entries());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Builds the JSON gateway equivalents of the key requests that {@link V3Client} sends over gRPC. Stateless. */
+/** Builds the JSON gateway equivalents of the key requests that {@link V3Keys} sends over gRPC. Stateless. */
 public final class KeyCalls {
 
     private KeyCalls() {}

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The header of a value that the API server has encrypted at rest.
+ * The header of a value that the Kubernetes API server has encrypted at rest.
  *
  * @param provider such as {@code aescbc}, {@code secretbox} or {@code kms}
  * @param version the version of the provider's format

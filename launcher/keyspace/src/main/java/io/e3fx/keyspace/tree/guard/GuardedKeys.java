@@ -89,8 +89,9 @@ final class GuardedKeys extends ForwardingReads {
     }
 
     /**
-     * Returns the paths whose neighbors the guard samples. An own key has neighbors both inside its directory and beside
-     * it. The first key is always treated as one, because a search can find an own key that no listing has shown.
+     * Returns the paths whose neighbors the guard samples. An {@linkplain TreePath#own own key} has neighbors both
+     * inside its directory and beside it. The first key is always treated as an own key too, because a search can find
+     * an own key that no listing has shown.
      */
     private List<TreePath> places(List<Write> writes) {
         List<TreePath> paths = writes.stream()

@@ -89,7 +89,7 @@ public final class KubernetesGuard {
         change(State.LIFTED, State.GUARDING);
     }
 
-    /** Checks whether the key holds a Kubernetes value. Does not block. */
+    /** Starts guarding if the entry holds a Kubernetes value. Does not block. */
     public void observe(Versioned node) {
         if (isSearching()
                 && node.value().filter(KubernetesValues::isStoredByKubernetes).isPresent()) {

@@ -9,7 +9,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Recognizes the values that the API server writes, without decoding them. */
+/** Recognizes the values that the Kubernetes API server writes, without decoding them. */
 final class KubernetesValues {
 
     /** The magic bytes, and the tag of the field that names the kind. */
@@ -29,7 +29,7 @@ final class KubernetesValues {
                 || (value.startsWith(JSON_START) && value.text().contains("\"uid\":\"") && isObject(value));
     }
 
-    /** A manifest that another application has stored is not compact, or has no UID. */
+    /** Whether the JSON has an API version, a kind and a UID. Manifests that other applications store have no UID. */
     private static boolean isObject(Bytes json) {
         Set<String> missing = new HashSet<>(Set.of("/apiVersion", "/kind", "/metadata/uid"));
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json.toArray())) {

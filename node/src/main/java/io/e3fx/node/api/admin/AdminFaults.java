@@ -192,6 +192,10 @@ final class AdminFaults {
                 throw new BadRequestException(given.name() + " does not apply to " + kind.text());
             }
         }
+        // An empty prefix, as from an unset shell variable, would affect all keys and leases.
+        if (form.firstText("prefix").filter(String::isEmpty).isPresent()) {
+            throw new BadRequestException("prefix must not be empty");
+        }
         return new ClientFault(
                 kind,
                 form.firstText("prefix").orElse(""),

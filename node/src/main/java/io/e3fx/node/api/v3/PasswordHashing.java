@@ -41,6 +41,9 @@ final class PasswordHashing {
     private static final CallStatus VERIFY_ONLY =
             new CallStatus(StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key");
 
+    /** Matches no password: the last character of a real hash has its two low bits clear. */
+    private static final V3PasswordHash UNMATCHABLE = new V3PasswordHash("$2b$04$" + ".".repeat(52) + "/");
+
     private final ServiceContext context;
     private final SecureRandom random = new SecureRandom();
 
@@ -145,6 +148,7 @@ final class PasswordHashing {
         return token.toString();
     }
 
+    /** Adds a user. Like etcd 3.5.30, ignores {@code hashedPassword}. */
     void addUser(Call call, AuthUserAddRequest request, Responder<AuthUserAddResponse> responder) {
         Consumer<Optional<V3PasswordHash>> add = password -> context.change(
                 call,
@@ -158,19 +162,44 @@ final class PasswordHashing {
         }
     }
 
+    /** Changes a password. Like etcd 3.5.30, uses {@code hashedPassword} if the password is empty. */
     void changePassword(
             Call call, AuthUserChangePasswordRequest request, Responder<AuthUserChangePasswordResponse> responder) {
-        hash(
+        Consumer<V3PasswordHash> change = password -> context.change(
                 call,
-                request.getPassword(),
+                new V3AuthChange.ChangePassword(request.getName(), password),
                 responder,
-                password -> context.change(
-                        call,
-                        new V3AuthChange.ChangePassword(request.getName(), password),
-                        responder,
-                        header -> AuthUserChangePasswordResponse.newBuilder()
-                                .setHeader(header)
-                                .build()));
+                header -> AuthUserChangePasswordResponse.newBuilder()
+                        .setHeader(header)
+                        .build());
+        if (request.getPassword().isEmpty()) {
+            context.readAsClusterRoot(
+                    call,
+                    ServiceContext.Consistency.LINEARIZABLE,
+                    responder,
+                    _ -> decode(request.getHashedPassword())
+                            .ifPresentOrElse(
+                                    change, () -> responder.reject(Statuses.of(V3Rejection.NO_PASSWORD_USER))));
+        } else {
+            hash(call, request.getPassword(), responder, change);
+        }
+    }
+
+    /**
+     * Decodes a client's hash; empty unless it is padded base64, in which Go ignores line breaks. etcd also accepts
+     * content that is not a bcrypt hash, and then rejects every login.
+     */
+    private static Optional<V3PasswordHash> decode(String hashedPassword) {
+        String base64 = hashedPassword.replaceAll("[\r\n]", "");
+        if (base64.length() % 4 != 0) {
+            return Optional.empty();
+        }
+        try {
+            String hash = new String(Base64.getDecoder().decode(base64), UTF_8).stripTrailing();
+            return Optional.of(V3PasswordHash.isValid(hash) ? new V3PasswordHash(hash) : UNMATCHABLE);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** Hashes a password after checking that the caller is root. */

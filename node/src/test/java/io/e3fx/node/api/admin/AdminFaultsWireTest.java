@@ -122,6 +122,8 @@ final class AdminFaultsWireTest extends WireTest {
                     faults?kind=x, 'kind must be one of lose-responses, delay, disconnect, stall-watches, compact, expire-leases'
                     faults?kind=delay&lastingMillis=5, delayMillis must be a number from 1 to 60000
                     faults?kind=expire-leases&leese=1, leese does not apply to expire-leases
+                    faults?kind=expire-leases&prefix=, prefix must not be empty
+                    faults?kind=stall-watches&prefix=, prefix must not be empty
                     faults?kind=expire-leases&lease=, lease must be a hexadecimal lease ID
                     clock, shiftMillis must be a number from -31622400000 to 31622400000
                     clock?shiftMillis=x, shiftMillis must be a number from -31622400000 to 31622400000

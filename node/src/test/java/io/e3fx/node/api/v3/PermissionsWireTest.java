@@ -36,6 +36,8 @@ import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3PasswordHash;
 import io.e3fx.node.v3.V3Permission;
 import io.e3fx.node.v3.V3Request;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,14 +172,47 @@ class PermissionsWireTest {
                 "Auth/UserChangePassword",
                 AuthUserChangePasswordRequest.newBuilder()
                         .setName("ann")
-                        .setPassword("")
+                        .setPassword("new")
                         .build(),
                 AuthUserChangePasswordResponse.getDefaultInstance(),
                 root);
 
         assertThat(put("a", ann)).isEqualTo("UNAUTHENTICATED etcdserver: invalid auth token");
-        assertThat(put("a", Map.of("token", login("ann", "")))).isEqualTo("OK ");
+        assertThat(put("a", Map.of("token", login("ann", "new")))).isEqualTo("OK ");
         assertThat(put("a", root)).isEqualTo("OK ");
+    }
+
+    @Test
+    void passwordChangeUsesHashIfPasswordIsEmpty() throws Exception {
+        String hash =
+                Base64.getEncoder().encodeToString(quickHash("hashed").text().getBytes(StandardCharsets.UTF_8));
+        assertThat(changePassword("ann", "", hash)).startsWith("PERMISSION_DENIED");
+        assertThat(changePassword("root", "plain", hash)).isEqualTo("OK ");
+        assertThat(login("ann", "plain")).isNotEmpty();
+        assertThat(changePassword("root", "", hash)).isEqualTo("OK ");
+        for (String notBase64 : List.of("!!!!", "YWI")) {
+            assertThat(changePassword("root", "", notBase64)).endsWith("no password user");
+        }
+        assertThat(login("ann", "hashed")).isNotEmpty();
+        for (String notBcrypt : List.of("", "YWJj")) {
+            assertThat(changePassword("root", "", notBcrypt)).isEqualTo("OK ");
+            for (String password : List.of("", "hashed")) {
+                assertThat(end("Auth/Authenticate", credentials("ann", password), LOGGED_IN, Map.of()))
+                        .endsWith("invalid user ID or password");
+            }
+        }
+    }
+
+    private String changePassword(String caller, String password, String hash) throws Exception {
+        return end(
+                "Auth/UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName("ann")
+                        .setPassword(password)
+                        .setHashedPassword(hash)
+                        .build(),
+                AuthUserChangePasswordResponse.getDefaultInstance(),
+                Map.of("token", login(caller, caller)));
     }
 
     @Test

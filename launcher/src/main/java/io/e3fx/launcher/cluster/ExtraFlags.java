@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 
 /** The rules for the etcd flags that a user adds to every member of a local cluster. */
@@ -13,6 +16,8 @@ public final class ExtraFlags {
 
     /** Requires {@code --name} or {@code --name=value} in one argument, so that parsing needs no list of flag types. */
     private static final Pattern SYNTAX = Pattern.compile("--?[a-z][a-z0-9-]*(=\\P{Cntrl}*)?");
+
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 
     private record Owned(String namePattern, String reason) {}
 
@@ -94,17 +99,33 @@ public final class ExtraFlags {
         try {
             Process process =
                     NodeCommand.process(command).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+            String output = awaitOutput(process, CHECK_TIMEOUT);
             List<String> errors = output.lines()
                     .filter(line -> !line.contains(" has no effect"))
                     .toList();
-            if (process.waitFor() != 0 || !errors.isEmpty()) {
+            if (process.exitValue() != 0 || !errors.isEmpty()) {
                 throw new ClusterException(
                         "invalid member flags: " + String.join(" ", errors).replace(" is ignored", ""));
             }
             return output.lines().toList();
         } catch (IOException e) {
             throw new ClusterException("cannot check the member flags: " + ClusterException.reason(e), e);
+        }
+    }
+
+    /** Returns the output of a process once it exits. Kills the process on a timeout or an interrupt. */
+    static String awaitOutput(Process process, Duration timeout) throws IOException, InterruptedException {
+        FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+        Thread.ofPlatform().name("flag-check").daemon().start(output);
+        try {
+            if (!process.waitFor(timeout)) {
+                throw new IOException("timed out after " + timeout.toSeconds() + " s");
+            }
+            return new String(output.get(), UTF_8).strip();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } finally {
+            process.destroyForcibly();
         }
     }
 

@@ -13,12 +13,31 @@ import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 class RequestsPaneTest extends KitWindow {
     private static final String ALL_KEYS = "'key':'AA==','range_end':'AA=='";
+
+    @Test
+    void cannotCopyRequestWhoseBodyWasOmitted() {
+        openDialog(access(ApiVersion.V3));
+        run("put /a '" + ("x".repeat(99) + "\n").repeat(2000) + "'");
+        expect("Done.");
+        driver.click("#dialog-cancel");
+        driver.enter("#requests-filter", "kv/put");
+        driver.click("#requests-table .table-row-cell:filled");
+        driver.robot().interact(() -> {
+            ContextMenu menu =
+                    driver.robot().lookup("#requests-table").queryTableView().getContextMenu();
+            menu.getOnShowing().handle(null);
+            assertThat(menu.getItems().getLast().getText()).contains("too large");
+            assertThat(menu.getItems().subList(0, 3)).allMatch(MenuItem::isDisable);
+        });
+    }
 
     @Test
     void runsCurlCommandAfterProductionConfirmationAndLogsIt() {

@@ -162,6 +162,10 @@ final class ConnectFields extends VBox {
         // Omit the metrics URL if there is a tunnel command: it may not forward the metrics port, and another etcd
         // could be listening there.
         metrics.setText(command.getText().isBlank() ? Preset.METRICS_URL : "");
+        useRemoteFiles();
+    }
+
+    private void useRemoteFiles() {
         if (location.getValue() == ConnectForm.Location.LOCAL) {
             location.setValue(ConnectForm.Location.SSH);
         }
@@ -192,6 +196,11 @@ final class ConnectFields extends VBox {
             api.setValue(Optional.empty());
         }
         inputs.forEach((option, input) -> input.setText(options.getOrDefault(option, input.getText())));
+        if (options.containsKey(Option.SSH)) {
+            ssh.setText(options.get(Option.SSH));
+            command.clear();
+            useRemoteFiles();
+        }
         Optional.ofNullable(options.get(Option.SKIP_VERIFY))
                 .ifPresent(value -> unchecked.setSelected(value.matches("(?i)1|t|true")));
         Optional.ofNullable(options.get(Option.API))

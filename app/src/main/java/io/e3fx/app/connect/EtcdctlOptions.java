@@ -3,6 +3,8 @@ package io.e3fx.app.connect;
 import io.e3fx.app.connect.ConnectForm.Field;
 import io.e3fx.app.connect.ConnectForm.InvalidFieldException;
 import io.e3fx.app.copyas.ShellWords;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -25,6 +27,8 @@ public final class EtcdctlOptions {
         PASSWORD("password"),
         SKIP_VERIFY("insecure-skip-tls-verify"),
         API("api"),
+        /** The host of an enclosing ssh command. No flag or variable sets it. */
+        SSH("(?!)"),
         DISCOVERY("discovery-srv|d|D");
 
         private final String names;
@@ -97,6 +101,10 @@ public final class EtcdctlOptions {
             if (word.matches("([^=]*/)?etcdctl(\\.exe)?") || (i == 0 && word.startsWith("--"))) {
                 readFlags(words.listIterator(i));
                 return;
+            } else if (word.matches("([^=]*/)?ssh(\\.exe)?")
+                    && areIn(String.join(" ", words.subList(i, words.size())))) {
+                readSsh(new ArrayDeque<>(words.subList(i + 1, words.size())));
+                return;
             } else if (i > 0 && words.get(i - 1).matches("-\\w*c|alias") && areIn(word)) {
                 readScript(words.get(i - 1).equals("alias") ? pair[pair.length - 1] : word);
             } else if (pair.length == 2 && word.startsWith("ETCDCTL_")) {
@@ -104,6 +112,32 @@ public final class EtcdctlOptions {
                         .ifPresent(option -> variables.put(option, pair[1]));
             }
         }
+    }
+
+    /** Reads the arguments of ssh. Rejects what the SSH host field cannot express, such as a jump host. */
+    private void readSsh(Deque<String> words) throws InvalidFieldException {
+        String user = "";
+        String host = "";
+        String port = "";
+        while (!words.isEmpty() && (host.isEmpty() || words.getFirst().startsWith("-"))) {
+            String word = words.removeFirst();
+            if (!word.startsWith("-")) {
+                host = word.replaceFirst("^ssh://", "");
+            } else if (word.startsWith("-l") && !words.isEmpty()) {
+                user = (word.length() > 2 ? word.substring(2) : words.removeFirst()) + "@";
+            } else if (word.startsWith("-p") && !words.isEmpty()) {
+                port = ":" + (word.length() > 2 ? word.substring(2) : words.removeFirst());
+            } else if (!word.matches("--|-[46ACTnqtvx]+")) {
+                throw new InvalidFieldException(Field.PASTED_OPTION, "ssh " + word);
+            }
+        }
+        String destination = user + host + port;
+        if (!variables.computeIfAbsent(Option.SSH, _ -> destination).equals(destination)) {
+            throw new InvalidFieldException(Field.PASTED_OPTION, "ssh " + destination);
+        }
+        variables.putIfAbsent(Option.ENDPOINTS, "127.0.0.1:2379");
+        // ssh joins its arguments, and the remote shell splits them again.
+        readScript(String.join(" ", words));
     }
 
     private void readFlags(Iterator<String> words) throws InvalidFieldException {

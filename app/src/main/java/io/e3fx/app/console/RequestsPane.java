@@ -85,8 +85,8 @@ final class RequestsPane extends BorderPane {
         menu.setOnShowing(_ -> {
             Optional<LoggedRequest> request = table.selected();
             Optional<LoggedRequest> partial = request.filter(sent -> !sent.isRepeatable());
-            curl.setDisable(request.isEmpty());
-            httpie.setDisable(request.isEmpty());
+            curl.setDisable(line(Program.CURL).isEmpty());
+            httpie.setDisable(line(Program.HTTPIE).isEmpty());
             etcdctl.setDisable(line(Program.ETCDCTL).isEmpty());
             replay.setDisable(request.isEmpty() || partial.isPresent());
             replay.setText(
@@ -102,6 +102,7 @@ final class RequestsPane extends BorderPane {
     private Optional<String> line(Program program) {
         ConnectionSettings access = page.session().access();
         return table.selected()
+                .filter(sent -> sent.body() != LoggedRequest.BodyState.TOO_LARGE)
                 .flatMap(sent -> RequestText.to(access, sent.endpoint()).line(program, sent.request()));
     }
 }

@@ -87,10 +87,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                     words.addAll(List.of("-H", "Content-Type: application/json", "-d", json.text()));
             }
         });
-        List<String> files = new ArrayList<>(tlsFiles("--cacert", "--cert", "--key"));
-        if (tls.isPresent() && tls.get().check() == TlsFiles.Check.OFF) {
-            files.add("-k");
-        }
+        List<String> files = with(tlsFiles("--cacert", "--cert", "--key"), ifUnverified("-k"));
         if (isV3(request)) {
             words.addAll(files);
             return steps(request)
@@ -117,7 +114,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         if (request.path().equals("/v3/watch")) {
             words.add("--stream");
         }
-        List<String> files = tlsFiles("--verify", "--cert", "--cert-key");
+        // The last --verify takes precedence.
+        List<String> files = with(tlsFiles("--verify", "--cert", "--cert-key"), ifUnverified("--verify=no"));
         words.addAll(files);
         List<String> items = new ArrayList<>();
         if (request.body().isPresent()) {
@@ -158,9 +156,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
             words.addAll(List.of("--endpoints", endpoint.toString()));
             user.ifPresent(name -> words.addAll(List.of("--user", name)));
             words.addAll(tlsFiles("--cacert", "--cert", "--key"));
+            words.addAll(ifUnverified("--insecure-skip-tls-verify"));
             return EtcdctlV3Command.of(request)
                     .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
         }
+        // etcdctl v2 has no option to skip certificate verification.
         return EtcdctlCommand.of(request)
                 .filter(command -> command.stream().noneMatch(word -> word.indexOf(NUL) >= 0))
                 .map(command -> {
@@ -198,6 +198,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
             addFile(words, key, files.key());
         });
         return words;
+    }
+
+    private List<String> ifUnverified(String option) {
+        return tls.isPresent() && tls.get().check() == TlsFiles.Check.OFF ? List.of(option) : List.of();
     }
 
     private static void addFile(List<String> words, String option, Optional<Path> file) {

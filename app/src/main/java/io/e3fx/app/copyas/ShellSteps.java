@@ -69,7 +69,7 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
 
     private static String promptForPassword(String user) {
         return "printf %s >&2; stty -echo; head -n 1; stty echo; echo >&2"
-                .formatted(Quoting.sh("Password of " + user.replace("%", "%%") + ": "));
+                .formatted(Quoting.sh("Password of " + user.replaceAll("[%\\\\]", "$0$0") + ": "));
     }
 
     /** Returns a sed script that turns a password into the gateway's login request. */

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -93,7 +94,9 @@ public final class LocalCard extends VBox implements AutoCloseable {
         VBox words = new VBox(Nodes.label(title(), "choice-title"), size);
 
         Label portsText = fact(Icon.LINK, "");
-        Label data = Nodes.truncating(fact(Icon.SAVE, texts.get("local.fact.data", home(model))));
+        Label data = Nodes.truncating(fact(
+                Icon.SAVE,
+                texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home"))))));
         data.setWrapText(false);
         data.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         facts.getChildren().addAll(portsText, data, fact(Icon.CHECK, texts.get("local.fact.loopback")));
@@ -150,10 +153,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
         return model.isDefault() ? texts.get("local.title") : model.name();
     }
 
-    private static String home(LocalViewModel model) {
-        String folder = model.folder().toString();
-        String home = System.getProperty("user.home");
-        return home != null && folder.startsWith(home) ? "~" + folder.substring(home.length()) : folder;
+    static String abbreviate(Path folder, Path home) {
+        return (folder.startsWith(home) ? Path.of("~").resolve(home.relativize(folder)) : folder).toString();
     }
 
     private static String ports(List<Endpoint> addresses) {

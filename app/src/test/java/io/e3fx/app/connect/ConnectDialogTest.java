@@ -90,6 +90,19 @@ class ConnectDialogTest {
     }
 
     @Test
+    void pastedSshCommandSetsTunnelAndRemoteFiles(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            type(robot, "#address", "ssh node etcdctl --endpoints 127.0.0.1:1 --cacert /ca get a");
+            robot.lookup("#connection-save").queryButton().fire();
+            robot.lookup("#connection-save").queryButton().fire();
+        });
+
+        assertThat(saved.getFirst().form().ssh()).isEqualTo("node");
+        assertThat(saved.getFirst().form().files().location()).isEqualTo(ConnectForm.Location.SSH);
+    }
+
+    @Test
     void showsFailedStepInline(FxRobot robot) throws Exception {
         int port = kit.freeEndpoint().port();
         robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("127.0.0.1:" + port))));

@@ -42,6 +42,24 @@ class EtcdctlOptionsTest {
         assertThatThrownBy(() -> EtcdctlOptions.parse(text)).isInstanceOf(ConnectForm.InvalidFieldException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssh -p 22 me@n1 etcdctl get ssh",
+                "ssh -t -lme n1 -p22 -- 'sudo etcdctl --endpoints 127.0.0.1:2379 get a'",
+                "/usr/bin/ssh ssh://me@n1:22 etcdctl get a"
+            })
+    void findsHostOfEnclosingSshCommand(String text) throws Exception {
+        assertThat(EtcdctlOptions.parse(text))
+                .isEqualTo(Map.of(Option.SSH, "me@n1:22", Option.ENDPOINTS, "127.0.0.1:2379"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ssh -J a b etcdctl get k", "ssh a ssh b etcdctl get k"})
+    void rejectsJumpHosts(String text) {
+        assertThatThrownBy(() -> EtcdctlOptions.parse(text)).hasMessageStartingWith("ssh ");
+    }
+
     @Test
     void addressesAreNotACommand() {
         assertThat(EtcdctlOptions.areIn("http://etcdctl:2379, etcdctl , b")).isFalse();

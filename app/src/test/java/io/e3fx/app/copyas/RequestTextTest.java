@@ -33,6 +33,27 @@ class RequestTextTest {
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
+    void skipsCertificateVerificationLikeTheConnection() {
+        TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
+        RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified));
+        RawRequest read = V3.read(TreePath.of("/a"));
+
+        assertThat(text.curl(read)).contains("@- -k ", "' -k ");
+        assertThat(text.httpie(read)).contains("http -b --verify=no ", "http --verify=no ");
+        assertThat(text.etcdctl(read).orElseThrow()).endsWith(" --insecure-skip-tls-verify get /a");
+    }
+
+    @Test
+    void loginPreservesSpecialCharactersInUserName() throws Exception {
+        String script =
+                new ShellSteps(V3.read(TreePath.of("/a")), Optional.of("r&d/\\n%s")).gateway("echo", "post", "", "\"");
+        String stubs = "stty() { :; }; head() { echo 'p&w'; }; post() { cat >&2; }; ";
+
+        assertThat(words("\"$(exec 2>&1; " + stubs + script + ")\""))
+                .containsExactly("Password of r&d/\\n%s: \n{\"name\":\"r\\u0026d/\\\\n%s\",\"password\":\"p&w\"}");
+    }
+
+    @Test
     void leavesSimpleValuesUnquoted() {
         RawRequest request = set("/a/b", "world");
         assertThat(TEXT.curl(request)).isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");

@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.testkit.TestKit;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,15 @@ class LocalCardTest {
         robot.interact(model::close);
         control.close();
         executor.close();
+    }
+
+    @Test
+    void abbreviatesOnlyFoldersInsideHome() {
+        Path folder = Path.of("/home/anna/data");
+
+        assertThat(LocalCard.abbreviate(folder, Path.of("/home/anna")))
+                .isEqualTo(Path.of("~/data").toString());
+        assertThat(LocalCard.abbreviate(folder, Path.of("/home/ann"))).isEqualTo(folder.toString());
     }
 
     @Test

@@ -35,6 +35,7 @@ final class LeasesViewModel implements AutoCloseable {
     private final Poll<ClusterLeases.Listed> poll;
     private final ObjectProperty<Set<Long>> keptAlive = new SimpleObjectProperty<>(Set.of());
     private final Map<Long, Subscription> renewals = new HashMap<>();
+    private boolean isClosed;
 
     /**
      * Creates the model.
@@ -64,7 +65,7 @@ final class LeasesViewModel implements AutoCloseable {
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
     void keepAlive(long id) {
-        if (!renewals.containsKey(id)) {
+        if (!isClosed && !renewals.containsKey(id)) {
             renewals.put(
                     id,
                     background.request(
@@ -122,6 +123,7 @@ final class LeasesViewModel implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         poll.close();
         renewals.values().forEach(Subscription::unsubscribe);
         renewals.clear();

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
@@ -39,17 +40,26 @@ record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
         Nodes.show(label, !badge.isVisible() && !label.getText().isEmpty());
     }
 
-    void layOut(Point2D start, Point2D control, Point2D end) {
+    /** Places the label or badge near the middle of the curve, outside the occupied areas, and adds its own area. */
+    void layOut(Point2D start, Point2D control, Point2D end, List<Bounds> occupied) {
         curve.setStartX(start.getX());
         curve.setStartY(start.getY());
         curve.setControlX(control.getX());
         curve.setControlY(control.getY());
         curve.setEndX(end.getX());
         curve.setEndY(end.getY());
-        Point2D middle = start.midpoint(end).midpoint(control);
-        for (Region tag : List.of(label, badge)) {
-            tag.autosize();
-            tag.relocate(Math.rint(middle.getX() - tag.getWidth() / 2), Math.rint(middle.getY() - tag.getHeight() / 2));
+        Region tag = badge.isVisible() ? badge : label;
+        tag.autosize();
+        // Falls back to the middle if no position is free.
+        for (double along : new double[] {0.5, 0.35, 0.65, 0.2, 0.8, 0.5}) {
+            Point2D at = start.interpolate(control, along).interpolate(control.interpolate(end, along), along);
+            tag.relocate(Math.rint(at.getX() - tag.getWidth() / 2), Math.rint(at.getY() - tag.getHeight() / 2));
+            if (occupied.stream().noneMatch(tag.getBoundsInParent()::intersects)) {
+                break;
+            }
+        }
+        if (tag.isVisible()) {
+            occupied.add(tag.getBoundsInParent());
         }
     }
 }

@@ -3,11 +3,13 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedCluster;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
 import javafx.geometry.Orientation;
 import javafx.geometry.Point2D;
 import javafx.scene.layout.Region;
@@ -91,13 +93,16 @@ final class TopologyPane extends Region {
                             snapSizeX(width),
                             snapSizeY(cards.get(i).prefHeight(width)));
         }
+        List<Bounds> occupied = new ArrayList<>();
         for (int i = 0; i < links.size(); i++) {
             MemberLink link = links.get(i);
             Point2D start = anchor(link.from(), link.to());
             Point2D end = anchor(link.to(), link.from());
             Point2D middle = start.midpoint(end);
             boolean isSameColumn = side(link.from()) == side(link.to());
-            linkViews.get(i).layOut(start, isSameColumn ? new Point2D(getWidth() / 2, middle.getY()) : middle, end);
+            linkViews
+                    .get(i)
+                    .layOut(start, isSameColumn ? new Point2D(getWidth() / 2, middle.getY()) : middle, end, occupied);
         }
     }
 

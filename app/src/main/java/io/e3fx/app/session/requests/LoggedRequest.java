@@ -48,7 +48,7 @@ public record LoggedRequest(
         WHOLE,
         /** The body was omitted because it is too large. */
         TOO_LARGE,
-        /** The body was omitted because it contains a password. */
+        /** The password in the body was masked. */
         SECRET
     }
 

@@ -35,6 +35,23 @@ class LeasesViewModelTest {
             (id, reason) -> ended.add(id + " " + reason.isPresent()));
 
     @Test
+    void revokeThatFailsAfterCloseDoesNotResumeKeepAlive() {
+        cluster.put(7, start.plusSeconds(60));
+        model.keepAlive(7);
+        tickAt(0);
+        model.poll().activeProperty().set(false);
+        cluster.loseResponses(100);
+        List<Exception> failures = new ArrayList<>();
+
+        model.revoke(model.leases().getFirst(), _ -> {}, failures::add);
+        model.close();
+        work();
+
+        assertThat(failures).hasSize(1);
+        assertThat(model.keptAliveProperty().get()).isEmpty();
+    }
+
+    @Test
     void explainsWhenMemberCannotListLeases() {
         cluster.simulateOldVersion();
         tickAt(0);

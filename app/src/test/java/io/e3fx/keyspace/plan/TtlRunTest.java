@@ -113,12 +113,14 @@ class TtlRunTest {
         assertThat(keys.value("/a")).contains("theirs");
     }
 
-    @Test
-    void rejectsATtlOnAV3Prefix() {
+    @ParameterizedTest
+    @EnumSource
+    void rejectsATtlOnAV3Prefix(Notice notice) {
         keys.use(ApiVersion.V3);
+        keys.put("/d", "not selected");
         keys.put("/d/k", "1");
 
-        assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/d").failures())
+        assertThat(run(new Change.To(HOUR), notice, "/d").failures())
                 .containsExactly(FlatDestination.ttlUnsupported(Key.of("/d"), TreePath.SLASH));
     }
 

@@ -120,7 +120,8 @@ public final class TtlRun implements Job {
             return Optional.of(
                     node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
         }
-        if (keys.revisions().isPresent() && request(node) instanceof Write.Extension) {
+        // In v3, only entries have a lease. A write here would change the key that has the same name as the prefix.
+        if (keys.revisions().isPresent() && TtlRequests.remove(node) instanceof Write.Extension) {
             return Optional.of(FlatDestination.ttlUnsupported(node.key(), separator));
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Remove);

@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 final class MemberProbes implements ClusterMaintenance.Quotas {
 
     /**
-     * The period that a member's metrics cover: a minute, plus slack because a scrape starts only after a member poll.
+     * The metrics window: one minute, plus 8 s because each scrape waits for the next member poll.
      */
     private static final Duration WINDOW = Duration.ofSeconds(68);
 

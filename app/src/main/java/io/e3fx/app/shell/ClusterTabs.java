@@ -120,7 +120,7 @@ final class ClusterTabs implements AutoCloseable {
         return pane.getTabs().stream().flatMap(tab -> connection(tab).stream()).toList();
     }
 
-    /** The connection that reopens the selected tab on the next launch. */
+    /** Returns the selected tab's connection, which the app reopens at the next launch. */
     Optional<Connection> connection() {
         return connection(pane.getSelectionModel().getSelectedItem());
     }

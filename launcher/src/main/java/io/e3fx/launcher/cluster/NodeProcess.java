@@ -369,7 +369,7 @@ final class NodeProcess {
         return true;
     }
 
-    /** Requests the member list, which a starting member returns only after it has caught up with the leader. */
+    /** Waits for the member to catch up with the leader: it holds a request for the member list until then. */
     private void awaitCaughtUp() throws InterruptedException {
         try {
             health.members();

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class QuorumReads implements LeadershipCheck.Peers {
     private static final Logger log = LoggerFactory.getLogger(QuorumReads.class);
 
-    /** The delay after which the leader also queries the remaining voters. */
+    /** If the voters asked first have not confirmed leadership within this time, the leader asks the others. */
     private static final Duration SLOW = Duration.ofMillis(5);
 
     private final RaftSettings.Self self;

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.events;
 
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.keys.undo.ChangesViewModel;
+import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -44,11 +44,11 @@ public final class EventsTool implements Tool {
 
     private Runnable openPane = () -> {};
 
-    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, MarkedKeys> watched) {
+    public static <M> Feature<M> feature(Function<M, UndoViewModel> changes, Function<M, MarkedKeys> watched) {
         return Feature.live((page, of) -> new EventsTool(page, changes.apply(of), watched.apply(of)), OPEN, WATCH);
     }
 
-    private EventsTool(Page page, ChangesViewModel changes, MarkedKeys marked) {
+    private EventsTool(Page page, UndoViewModel changes, MarkedKeys marked) {
         this.marked = marked;
         this.page = page;
         cluster = page.cluster();

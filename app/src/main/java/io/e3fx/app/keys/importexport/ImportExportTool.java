@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.operations.OperationCommands;
-import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -30,7 +30,7 @@ public final class ImportExportTool implements Tool {
     private final Page page;
     private final OperationCommands operations;
 
-    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, TasksViewModel> tasks) {
+    public static <M> Feature<M> feature(Function<M, UndoViewModel> changes, Function<M, TasksViewModel> tasks) {
         return Feature.of(
                 (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of)),
                 AppCommand.EXPORT,
@@ -38,7 +38,7 @@ public final class ImportExportTool implements Tool {
                 AppCommand.COMPARE_WITH);
     }
 
-    private ImportExportTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+    private ImportExportTool(Page page, UndoViewModel changes, TasksViewModel tasks) {
         this.page = page;
         operations = new OperationCommands(page, changes, tasks);
     }

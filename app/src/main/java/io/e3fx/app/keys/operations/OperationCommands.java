@@ -2,9 +2,9 @@ package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoCommands;
+import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -66,7 +66,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final TreePlanner planner;
     private final Latest deleteReads;
 
-    public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+    public OperationCommands(Page page, UndoViewModel changes, TasksViewModel tasks) {
         this.page = page;
         this.cluster = page.cluster();
         this.access = changes.keys();

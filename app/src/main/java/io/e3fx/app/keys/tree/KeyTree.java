@@ -293,7 +293,7 @@ public final class KeyTree {
             return true;
         }
 
-        /** Forgets loaded directories that the event removed or replaced by a key. */
+        /** Unloads a directory if a newer change deleted it or replaced it with a key. */
         void dropStale(Change change) {
             boolean directoryIsGone = change.isRemoval() || !change.entry().isDirectory();
             Directory loaded = directories.get(change.key());

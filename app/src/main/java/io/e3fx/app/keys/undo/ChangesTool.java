@@ -60,14 +60,14 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final Deck parts = new Deck(partNames, pane::setCenter);
 
     public static <M> Feature<M> feature(
-            Function<M, ChangesViewModel> changes,
+            Function<M, UndoViewModel> changes,
             Function<M, TasksViewModel> tasks,
             Function<M, Consumer<TreePath>> openTab) {
         return Feature.live(
                 (page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of), openTab.apply(of)), UNDO, REDO);
     }
 
-    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks, Consumer<TreePath> openTab) {
+    private ChangesTool(Page page, UndoViewModel changes, TasksViewModel tasks, Consumer<TreePath> openTab) {
         this.openTab = openTab;
         this.page = page;
         this.tasks = tasks;

@@ -56,7 +56,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
      *
      * @param comparison shows the diff of a changed value; closed with this view
      */
-    public ChangesView(ChangesViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
+    public ChangesView(UndoViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
         this.actions = actions;
 
         getStyleClass().add("changes");

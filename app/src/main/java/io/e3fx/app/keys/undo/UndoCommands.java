@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
-public final class UndoCommands implements ChangesViewModel.Prompts {
+public final class UndoCommands implements UndoViewModel.Prompts {
 
     private final Page page;
-    private final ChangesViewModel changes;
+    private final UndoViewModel changes;
     private final ChangeTexts texts;
 
-    public UndoCommands(Page page, ChangesViewModel changes) {
+    public UndoCommands(Page page, UndoViewModel changes) {
         this.page = page;
         this.changes = changes;
         texts = new ChangeTexts(

@@ -7,7 +7,7 @@ import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
 /** Lets the editor recognize changes made in this app. */
-public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
+public record WindowChanges(UndoViewModel changes, Texts texts) implements OwnChanges {
 
     @Override
     public Optional<String> changeSource(TreePath key, long modRevision) {

@@ -8,8 +8,8 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
@@ -53,7 +53,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final ReadOnlyObjectWrapper<KubernetesGuard.State> guardState =
             new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
     private final TasksViewModel tasks;
-    private final ChangesViewModel changes;
+    private final UndoViewModel changes;
     private final ReadOnlyObjectWrapper<KeySource> source;
     private final KeyTreeViewModel keys;
     private final EditorViewModel editor;
@@ -99,7 +99,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
         tasks = new TasksViewModel(context.background());
-        changes = new ChangesViewModel(
+        changes = new UndoViewModel(
                 guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
         keys = new KeyTreeViewModel(
@@ -159,7 +159,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     /** The changes made through this window. */
-    public ChangesViewModel changes() {
+    public UndoViewModel changes() {
         return changes;
     }
 

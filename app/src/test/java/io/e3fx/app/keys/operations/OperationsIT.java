@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
-import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
@@ -224,8 +224,7 @@ abstract class OperationsIT {
         set("/a/l", "2", new Ttl.Seconds(300));
         Undone undone = new Undone();
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-        ChangesViewModel changes =
-                new ChangesViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
+        UndoViewModel changes = new UndoViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
         KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(together, plan(Kind.MOVE).with(OnExisting.STOP), LIMITS, clock)
                         .run(new Watcher(_ -> false))
@@ -264,8 +263,7 @@ abstract class OperationsIT {
                         LIMITS,
                         clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-        ChangesViewModel changes =
-                new ChangesViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
+        UndoViewModel changes = new UndoViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
         Map<String, String> before = values("/a", "/b");
         Undone undone = new Undone();
         for (Function<KeyAccess, Job> operation : operations) {
@@ -381,7 +379,7 @@ abstract class OperationsIT {
         return values;
     }
 
-    private static final class Undone implements ChangesViewModel.Prompts {
+    private static final class Undone implements UndoViewModel.Prompts {
         private final List<TaskReport> reports = new ArrayList<>();
 
         @Override

@@ -39,7 +39,7 @@ class ChangesViewTest implements ChangesView.Actions {
     private final TestKit kit = new TestKit();
 
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final ChangesViewModel model = new ChangesViewModel(
+    private final UndoViewModel model = new UndoViewModel(
             new KitKeys(kit, ApiVersion.V3), new TasksViewModel(background), background, kit.clock(), _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;

@@ -25,7 +25,7 @@ public record MaintenanceMembers(ObservedCluster cluster) {
         return cluster.members().stream().anyMatch(member -> member.status().isPresent());
     }
 
-    /** Whether a member responds, but denies this user its status. */
+    /** Whether any member is up but has no status, which means that the user may not call Status. */
     public boolean isDenied() {
         return cluster.members().stream()
                 .anyMatch(member ->

@@ -10,7 +10,7 @@ public interface Tunnel {
     /**
      * Connects to a member, without TLS. The caller closes the socket.
      *
-     * @throws IOException if there is no connection, so that nothing was sent; its message is for the user
+     * @throws IOException if connecting fails. Nothing was sent, and the message can be shown to the user.
      */
     Socket connect(Endpoint member, Duration timeout) throws IOException;
 }

@@ -30,7 +30,7 @@ public interface Destination {
     /** The writes of one item. */
     record Step(PlanItem<?> item, Mutation.Group group) {}
 
-    /** Finds the targets that exist or cannot be written. */
+    /** Reads the state of each target: free, existing or not writable. */
     Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;
 
     /**

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The export formats. */
+/** The import and export formats. */
 public enum FileFormat {
     /** Directories are nested objects. */
     NESTED_JSON("json"),

@@ -56,7 +56,8 @@ public final class KeyFiles {
                     case PROPERTIES -> PropertiesFile.read(in, entries);
                     case CSV -> CsvFile.read(text, entries);
                     case ENV -> EnvFile.read(in, entries);
-                    default -> JsonFile.read(checked(Format.JSON, text, entries), separator, entries);
+                    case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER ->
+                        JsonFile.read(checked(Format.JSON, text, entries), separator, entries);
                 }
             }
         } catch (IOException e) {

@@ -23,7 +23,7 @@ public final class Signals {
         return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("win");
     }
 
-    /** Suspends a process until {@link #resume}, and waits for all of its threads to stop. */
+    /** Suspends a process until {@link #resume}. On Linux, waits up to 5 s for its threads to stop. */
     public static void pause(long pid) throws ClusterException, InterruptedException {
         send("-STOP", pid);
         long end = System.nanoTime() + STOPPING.toNanos();

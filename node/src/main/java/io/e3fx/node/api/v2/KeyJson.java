@@ -27,7 +27,7 @@ final class KeyJson {
     private static final byte[] CAUSE = ascii(",\"cause\":");
     private static final byte[] INDEX = ascii(",\"index\":");
 
-    /** The buffer space for two nodes, excluding their keys and values. */
+    /** The estimated JSON bytes of an event's {@code node} and {@code prevNode}, excluding keys and values. */
     private static final int FIELDS = 400;
 
     private KeyJson() {}

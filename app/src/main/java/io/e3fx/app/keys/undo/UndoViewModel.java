@@ -26,7 +26,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * Tracks the changes made in this app, and undoes and redoes them. All features write keys through {@link #keys()}.
  * Confined to the FX thread.
  */
-public final class ChangesViewModel {
+public final class UndoViewModel {
 
     /** The confirmations and notifications of undo and redo. */
     public interface Prompts {
@@ -63,7 +63,7 @@ public final class ChangesViewModel {
      * @param tasks runs undo and redo
      * @param silent receives, on the FX thread, the changes that watches do not report
      */
-    public ChangesViewModel(
+    public UndoViewModel(
             KeyAccess cluster,
             TasksViewModel tasks,
             Background background,

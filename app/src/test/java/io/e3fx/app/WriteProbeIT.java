@@ -15,12 +15,13 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,11 +64,11 @@ class WriteProbeIT {
             assertCommits(anonymous, root);
             assertCommits(anonymous.with(ApiVersion.V2), root);
 
-            long before = root.stats().raftIndex().orElseThrow();
+            long before = status(root).value().getRaftIndex();
             assertThat(probe(anonymous.with(WriteCaution.READ_ONLY)))
                     .hasSize(PROBES)
                     .allMatch(failure -> failure.is(Reason.READ_ONLY));
-            assertThat(root.stats().raftIndex()).hasValue(before);
+            assertThat(status(root).value().getRaftIndex()).isEqualTo(before);
 
             for (String command : List.of(
                     "user add root:pw",
@@ -102,13 +103,17 @@ class WriteProbeIT {
         }
     }
 
-    private static void assertCommits(ConnectionSettings access, V3Client root) throws Exception {
-        Reply<MemberStats> before = root.stats();
-        assertThat(probe(access)).isEmpty();
-        Reply<MemberStats> after = root.stats();
+    private static Reply<StatusResponse> status(V3Client client) throws Exception {
+        return client.calls().call(V3Method.STATUS, StatusRequest.getDefaultInstance());
+    }
 
-        assertThat(after.raftIndex().orElseThrow())
-                .isGreaterThanOrEqualTo(before.raftIndex().orElseThrow() + PROBES);
+    private static void assertCommits(ConnectionSettings access, V3Client root) throws Exception {
+        Reply<StatusResponse> before = status(root);
+        assertThat(probe(access)).isEmpty();
+        Reply<StatusResponse> after = status(root);
+
+        assertThat(after.value().getRaftIndex())
+                .isGreaterThanOrEqualTo(before.value().getRaftIndex() + PROBES);
         assertThat(after.etcdIndex()).isEqualTo(before.etcdIndex());
     }
 

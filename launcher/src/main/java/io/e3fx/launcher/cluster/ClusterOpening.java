@@ -12,6 +12,7 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -126,7 +127,7 @@ record ClusterOpening(
             Seeding.requireFinished(files);
         }
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
-            requireCompatible(stored.get(), spec);
+            requireCompatible(stored.get(), spec, String.valueOf(files.folder().getFileName()));
             ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
             if (!cluster.equals(stored.get())) {
                 files.save(cluster);
@@ -184,15 +185,16 @@ record ClusterOpening(
         }
     }
 
-    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec) throws ClusterException {
+    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec, String name) throws ClusterException {
         if (spec.from().isPresent()) {
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"
                             + " cluster with --fresh, which deletes its data");
         }
         if (spec.seed().isPresent()) {
-            throw new ClusterException("this cluster already exists: start it without --seed and use 'e3fx import', or"
-                    + " recreate it with --fresh, which deletes its data");
+            throw new ClusterException("this cluster already exists: start it without --seed and use '"
+                    + ClusterName.commandLine("import FILE", name)
+                    + "', or recreate it with --fresh, which deletes its data");
         }
         int members = stored.members().size();
         if (spec.members().isPresent() && spec.members().getAsInt() != members) {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.v2.V2Client;
@@ -20,8 +21,9 @@ import java.util.Optional;
  * retry goes to the next member.
  *
  * @param serving the members to send requests to; not empty
+ * @param deadline how long a change is retried
  */
-record MemberList(List<MemberLayout> serving) {
+record MemberList(List<MemberLayout> serving, Duration deadline) {
 
     /**
      * How long a change is retried. etcd accepts changes only after the members have been connected for 5 s; the rest
@@ -35,6 +37,10 @@ record MemberList(List<MemberLayout> serving) {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
+
+    MemberList(List<MemberLayout> serving) {
+        this(serving, DEADLINE);
+    }
 
     /** Thrown when the cluster did not accept a change, so that the membership is unchanged. */
     static final class NotAcceptedException extends Exception {
@@ -95,9 +101,10 @@ record MemberList(List<MemberLayout> serving) {
      *
      * @return whether this call added it
      * @throws NotAcceptedException if the cluster rejects the change
+     * @throws ClusterException if the change may have been applied
      */
-    boolean add(URI peerUrl) throws NotAcceptedException, InterruptedException {
-        long end = System.nanoTime() + DEADLINE.toNanos();
+    boolean add(URI peerUrl) throws ClusterException, NotAcceptedException, InterruptedException {
+        Attempts attempts = new Attempts("start or remove the new member");
         boolean isNew = false;
         for (int attempt = 0; ; attempt++) {
             try (V2Client client = adminClient(attempt)) {
@@ -110,12 +117,12 @@ record MemberList(List<MemberLayout> serving) {
                 return true;
             } catch (RejectedException e) {
                 if (e.error().httpStatus() != CONFLICT) {
-                    throw new NotAcceptedException(rejectionMessage(e), e);
+                    throw attempts.rejected(e);
                 }
                 // The member was just added, so the next attempt will find it in the list.
-                pause(end, e);
+                attempts.pause(e);
             } catch (EtcdException | IOException e) {
-                pause(end, e);
+                attempts.pause(e);
             }
         }
     }
@@ -124,9 +131,10 @@ record MemberList(List<MemberLayout> serving) {
      * Removes a member unless it was already removed.
      *
      * @throws NotAcceptedException if the cluster rejects the change
+     * @throws ClusterException if the change may have been applied
      */
-    void remove(String id) throws NotAcceptedException, InterruptedException {
-        long end = System.nanoTime() + DEADLINE.toNanos();
+    void remove(String id) throws ClusterException, NotAcceptedException, InterruptedException {
+        Attempts attempts = new Attempts("repeat the command");
         for (int attempt = 0; ; attempt++) {
             try (V2Client client = adminClient(attempt)) {
                 var _ = client.membership().remove(id);
@@ -135,9 +143,9 @@ record MemberList(List<MemberLayout> serving) {
                 if (e.error().httpStatus() == NOT_FOUND) {
                     return;
                 }
-                throw new NotAcceptedException(rejectionMessage(e), e);
+                throw attempts.rejected(e);
             } catch (EtcdException | IOException e) {
-                pause(end, e);
+                attempts.pause(e);
             }
         }
     }
@@ -146,17 +154,40 @@ record MemberList(List<MemberLayout> serving) {
         return MemberAdmin.of(serving.get(attempt % serving.size())).membershipClient();
     }
 
-    private static String rejectionMessage(RejectedException e) {
-        return "the cluster rejected the change: " + e.getMessage();
-    }
+    /** The failed attempts of one change. Once an outcome is unknown, no later failure proves that nothing changed. */
+    private final class Attempts {
+        private final long end = System.nanoTime() + deadline.toNanos();
+        private final String remedy;
+        private boolean mayBeApplied;
 
-    private static void pause(long end, Exception last) throws NotAcceptedException, InterruptedException {
-        if (System.nanoTime() > end) {
-            throw new NotAcceptedException(
-                    "the cluster did not accept the change within " + DEADLINE.toSeconds()
-                            + " s (all members must be connected for at least 5 s): " + last.getMessage(),
-                    last);
+        Attempts(String remedy) {
+            this.remedy = remedy;
         }
-        Thread.sleep(PAUSE);
+
+        NotAcceptedException rejected(RejectedException e) throws ClusterException {
+            requireKnownOutcome(e);
+            return new NotAcceptedException("the cluster rejected the change: " + e.getMessage(), e);
+        }
+
+        void pause(Exception last) throws ClusterException, NotAcceptedException, InterruptedException {
+            mayBeApplied |= last instanceof OutcomeUnknownException;
+            if (System.nanoTime() > end) {
+                requireKnownOutcome(last);
+                throw new NotAcceptedException(
+                        "the cluster did not accept the change within " + deadline.toSeconds() + " s: "
+                                + last.getMessage(),
+                        last);
+            }
+            Thread.sleep(PAUSE);
+        }
+
+        private void requireKnownOutcome(Exception last) throws ClusterException {
+            if (mayBeApplied) {
+                throw new ClusterException(
+                        "the change may or may not have been applied (" + last.getMessage()
+                                + "): once all members have been connected for 5 s, " + remedy,
+                        last);
+            }
+        }
     }
 }

@@ -272,7 +272,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
         return new Reply<>(
                 stats,
                 reply.etcdIndex(),
-                OptionalLong.of(Math.max(status.getRaftAppliedIndex(), status.getRaftIndex())),
+                // Before 3.4, etcd does not set raftAppliedIndex.
+                OptionalLong.of(
+                        status.getRaftAppliedIndex() > 0 ? status.getRaftAppliedIndex() : status.getRaftIndex()),
                 OptionalLong.of(status.getRaftTerm()),
                 reply.clusterId(),
                 reply.endpoint());

@@ -66,7 +66,6 @@ final class FailedMember {
 
     private static String command(String verb, ClusterLayout cluster, MemberLayout member) {
         String name = String.valueOf(cluster.folder().getFileName());
-        String where = name.equals(ClusterName.DEFAULT) ? "" : "-c " + name + " ";
-        return "e3fx " + verb + " " + where + member.name();
+        return ClusterName.optionCommandLine(verb, name) + " " + member.name();
     }
 }

@@ -61,8 +61,7 @@ record MemberReport(
         if (!(seen.state() instanceof ProcessState.Up)) {
             return new MemberReport(seen, false, Optional.empty(), Optional.empty());
         }
-        Optional<MemberFaults> faults =
-                new MemberAdmin(seen.member(), seen.member().access().withHandshake(LIMITS)).faults();
+        Optional<MemberFaults> faults = admin(seen).faults();
         Endpoint address = seen.member().endpoint();
         MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
         Optional<Response> response = poller.poll(address);
@@ -88,9 +87,11 @@ record MemberReport(
                 .or(() -> members.stream()
                         .filter(member -> member.response().isPresent())
                         .findFirst());
-        return source.isPresent()
-                ? new MemberAdmin(source.get().seen().member(), LIMITS).unprotectedKeyspace()
-                : Optional.empty();
+        return source.isPresent() ? admin(source.get().seen()).unprotectedKeyspace() : Optional.empty();
+    }
+
+    private static MemberAdmin admin(ClusterStatus.ObservedMember seen) {
+        return new MemberAdmin(seen.member(), seen.member().access().withHandshake(LIMITS));
     }
 
     @Override

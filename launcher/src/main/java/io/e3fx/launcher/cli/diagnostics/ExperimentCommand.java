@@ -127,11 +127,11 @@ public final class ExperimentCommand implements Callable<Integer> {
         // Print the result here instead of throwing an exception, because after Ctrl+C the process exits as soon as
         // this method returns.
         if (json.isWanted()) {
-            context.print(List.of(ExperimentJson.report(experiment, events, outcome)));
+            context.print(List.of(ExperimentJson.report(experiment, events, outcome, known.name())));
         } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {
-            context.print(List.of(ExperimentText.outcome(outcome)));
+            context.print(List.of(ExperimentText.outcome(outcome, known.name())));
         } else {
-            context.console().err().println("e3fx: " + ExperimentText.outcome(outcome));
+            context.console().err().println("e3fx: " + ExperimentText.outcome(outcome, known.name()));
         }
         return status;
     }

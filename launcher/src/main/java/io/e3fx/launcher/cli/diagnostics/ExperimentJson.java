@@ -22,11 +22,11 @@ final class ExperimentJson {
                 Stream.of(Experiment.values()).map(ExperimentJson::json).toList());
     }
 
-    static String report(Experiment experiment, List<ExperimentEvent> events, Outcome outcome) {
+    static String report(Experiment experiment, List<ExperimentEvent> events, Outcome outcome, String cluster) {
         return JsonOption.text(json(experiment)
                 .with("outcome", name(outcome))
                 .with("reason", outcome instanceof Outcome.Rejected rejected ? rejected.reason() : JsonObject.NULL)
-                .with("message", ExperimentText.outcome(outcome))
+                .with("message", ExperimentText.outcome(outcome, cluster))
                 .with("events", events.stream().map(ExperimentJson::json).toList()));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
 import io.e3fx.launcher.experiment.Observation;
@@ -67,7 +68,7 @@ final class ExperimentText {
         };
     }
 
-    static String outcome(Outcome outcome) {
+    static String outcome(Outcome outcome, String cluster) {
         return switch (outcome) {
             case Outcome.Completed(var isAsExpected) ->
                 isAsExpected
@@ -77,24 +78,33 @@ final class ExperimentText {
             case Outcome.Failed(var cause) -> "the experiment failed, and left no fault behind: " + cause.getMessage();
             case Outcome.ClusterStopped() -> "the cluster was stopped during the experiment";
             case Outcome.NotHealed(var members) ->
-                String.join(", ", members) + " did not recover: see 'e3fx status' and 'e3fx logs'";
+                String.join(", ", members) + " did not recover: see '" + ClusterName.commandLine("status", cluster)
+                        + "' and '" + ClusterName.optionCommandLine("logs", cluster) + "'";
             case Outcome.Rejected(var reason, var subjects) ->
-                "experiment not started: " + reason(reason, String.join(", ", subjects));
+                "experiment not started: " + reason(reason, String.join(", ", subjects), cluster);
         };
     }
 
-    private static String reason(Outcome.Reason reason, String subjects) {
+    private static String reason(Outcome.Reason reason, String subjects, String cluster) {
         return switch (reason) {
-            case NOT_RUNNING -> "the cluster is not running; start it with 'e3fx up'";
+            case NOT_RUNNING ->
+                "the cluster is not running; start it with '" + ClusterName.commandLine("up", cluster) + "'";
             case ALREADY_RUNNING -> "another experiment is running on this cluster";
-            case TOO_SMALL -> "it needs at least " + Experiment.MIN_MEMBERS + " members; use 'e3fx add'";
-            case MEMBER_DOWN -> "stopped or paused: " + subjects + "; use 'e3fx start' or 'e3fx resume'";
-            case FAULT_ACTIVE -> "a fault is active on " + subjects + "; use 'e3fx heal'";
-            case UNHEALTHY -> "not healthy: " + subjects + "; see 'e3fx status'";
-            case ALARM -> "an alarm is active: " + subjects + "; see 'e3fx status'";
+            case TOO_SMALL ->
+                "it needs at least " + Experiment.MIN_MEMBERS + " members; use '"
+                        + ClusterName.optionCommandLine("add", cluster) + "'";
+            case MEMBER_DOWN ->
+                "stopped or paused: " + subjects + "; use '" + ClusterName.optionCommandLine("start", cluster)
+                        + "' or '" + ClusterName.optionCommandLine("resume", cluster) + "'";
+            case FAULT_ACTIVE ->
+                "a fault is active on " + subjects + "; use '" + ClusterName.optionCommandLine("heal", cluster) + "'";
+            case UNHEALTHY -> "not healthy: " + subjects + "; see '" + ClusterName.commandLine("status", cluster) + "'";
+            case ALARM ->
+                "an alarm is active: " + subjects + "; see '" + ClusterName.commandLine("status", cluster) + "'";
             case DISK_FULL -> "the disk is full";
             case OTHER_VOTERS ->
-                "the voting members differ from those that e3fx manages; see 'e3fx etcdctl member list'";
+                "the voting members differ from those that e3fx manages; see 'e3fx etcdctl member list' with the variables from '"
+                        + ClusterName.commandLine("env", cluster) + " --api 3'";
             case LEARNERS -> "a member cannot rejoin while the cluster has a learner; remove the learner first";
             case NOT_REPLICATED -> "not all data is on the disk of " + subjects + " yet; try again with less load";
         };

@@ -78,14 +78,14 @@ public final class LifecycleCommand extends MemberCommand {
             MemberNames.require(status, member);
         }
         for (String member : members) {
-            checkProcessState(status, member);
+            checkProcessState(known, status, member);
         }
         for (ClusterCommand command : kind.commands(members)) {
             send(known, command);
         }
     }
 
-    private void checkProcessState(ClusterStatus status, String member) throws CommandFailure {
+    private void checkProcessState(KnownCluster known, ClusterStatus status, String member) throws CommandFailure {
         boolean hasProcess =
                 MemberNames.require(status, member).state().processId().isPresent();
         boolean needsProcess = switch (kind) {
@@ -93,7 +93,7 @@ public final class LifecycleCommand extends MemberCommand {
             case KILL, PAUSE, RESUME -> true;
         };
         if (needsProcess && !hasProcess && status.isRunning()) {
-            throw notRunning(member);
+            throw notRunning(known, member);
         }
         if (kind == Kind.RESUME && MemberNames.require(status, member).state() instanceof ProcessState.Up) {
             throw new CommandFailure(ExitCode.FAILED, member + " is not paused");

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -74,13 +75,17 @@ abstract class MemberCommand implements Callable<Integer> {
             case ProcessState.Up _ -> member;
             case ProcessState.Paused _ ->
                 throw new CommandFailure(
-                        ExitCode.FAILED, name + " is paused: resume it with 'e3fx resume " + name + "'");
-            case ProcessState.Stopped _, ProcessState.Failed _ -> throw notRunning(name);
+                        ExitCode.FAILED,
+                        name + " is paused: resume it with '" + ClusterName.optionCommandLine("resume", known.name())
+                                + " " + name + "'");
+            case ProcessState.Stopped _, ProcessState.Failed _ -> throw notRunning(known, name);
         };
     }
 
-    static CommandFailure notRunning(String member) {
+    static CommandFailure notRunning(KnownCluster known, String member) {
         return new CommandFailure(
-                ExitCode.FAILED, member + " is not running: start it with 'e3fx start " + member + "'");
+                ExitCode.FAILED,
+                member + " is not running: start it with '" + ClusterName.optionCommandLine("start", known.name()) + " "
+                        + member + "'");
     }
 }

@@ -19,4 +19,9 @@ public final class ClusterName {
     public static String commandLine(String command, String name) {
         return "e3fx " + command + (name.equals(DEFAULT) ? "" : " " + name);
     }
+
+    /** Like {@link #commandLine}, for the commands that select the cluster with {@code -c}. */
+    public static String optionCommandLine(String command, String name) {
+        return "e3fx " + command + (name.equals(DEFAULT) ? "" : " -c " + name);
+    }
 }

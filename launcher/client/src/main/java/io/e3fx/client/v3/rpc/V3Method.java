@@ -6,6 +6,7 @@ import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.AuthEnableResponse;
 import io.e3fx.messages.AuthRoleGetResponse;
 import io.e3fx.messages.AuthRoleListResponse;
+import io.e3fx.messages.AuthStatusResponse;
 import io.e3fx.messages.AuthUserGetResponse;
 import io.e3fx.messages.AuthUserListResponse;
 import io.e3fx.messages.AuthenticateResponse;
@@ -149,6 +150,8 @@ public record V3Method<A extends Message>(
 
     public static final V3Method<AuthRoleListResponse> ROLES =
             read("Auth/RoleList", "auth/role/list", AuthRoleListResponse.parser(), AuthRoleListResponse::getHeader);
+    public static final V3Method<AuthStatusResponse> AUTH_STATUS =
+            read("Auth/AuthStatus", "auth/status", AuthStatusResponse.parser(), AuthStatusResponse::getHeader);
 
     public static final V3Method<AuthEnableResponse> ENABLE_AUTH = ofAccounts("AuthEnable", "enable");
     public static final V3Method<AuthEnableResponse> DISABLE_AUTH = ofAccounts("AuthDisable", "disable");

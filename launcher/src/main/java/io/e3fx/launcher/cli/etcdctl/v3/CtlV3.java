@@ -219,6 +219,7 @@ public final class CtlV3 {
         CommandLine auth = group(ctl, "auth", "Enable or disable authentication.");
         add(auth, "enable", "", "Enable authentication.", V3AuthCommands::enable);
         add(auth, "disable", "", "Disable authentication.", V3AuthCommands::disable);
+        add(auth, "status", "", "Show whether authentication is enabled.", V3AuthCommands::status);
         CommandLine user = group(ctl, "user", "Manage users.");
         add(
                 user,

@@ -15,6 +15,8 @@ import io.e3fx.messages.AuthRoleGrantPermissionRequest;
 import io.e3fx.messages.AuthRoleListRequest;
 import io.e3fx.messages.AuthRoleListResponse;
 import io.e3fx.messages.AuthRoleRevokePermissionRequest;
+import io.e3fx.messages.AuthStatusRequest;
+import io.e3fx.messages.AuthStatusResponse;
 import io.e3fx.messages.AuthUserAddRequest;
 import io.e3fx.messages.AuthUserChangePasswordRequest;
 import io.e3fx.messages.AuthUserDeleteRequest;
@@ -65,6 +67,16 @@ final class V3AuthCommands {
         session.arguments().words(0, "auth disable command does not accept any arguments");
         session.send(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
         session.output().line("Authentication Disabled");
+    }
+
+    static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        session.arguments().words(0, "auth status command does not accept any arguments");
+        AuthStatusResponse response = session.send(V3Method.AUTH_STATUS, AuthStatusRequest.newBuilder());
+        session.output()
+                .doneWithoutFields(
+                        response,
+                        "Authentication Status: %s%nAuthRevision: %s"
+                                .formatted(response.getEnabled(), response.getAuthRevision()));
     }
 
     static void addUser(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {

@@ -173,7 +173,7 @@ final class V3LeaseCommands {
                     new Lease(response.getHeader(), id, ttl),
                     "lease " + hex(id) + " keepalived with TTL(" + ttl + ")",
                     header -> header.with("ID", id).with("TTL", ttl));
-            if (isOnce) {
+            if (isOnce || session.console().isOutputClosed()) {
                 return;
             }
             Thread.sleep(Duration.ofSeconds(ttl).dividedBy(3));

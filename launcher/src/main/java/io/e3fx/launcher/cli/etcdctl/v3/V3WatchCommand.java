@@ -56,7 +56,7 @@ final class V3WatchCommand {
                 Optional<WatchResponse> response = Optional.of(stream.first());
                 while (response.isPresent()) {
                     show(response.get());
-                    if (session.embedding().isPresent() && session.console().isOutputClosed()) {
+                    if (session.console().isOutputClosed()) {
                         return;
                     }
                     response = next(stream);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
+import io.e3fx.launcher.cli.Main;
+import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AlarmMember;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.AlarmType;
+import io.e3fx.messages.AuthStatusResponse;
 import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.ClusterProto;
 import io.e3fx.messages.Event;
@@ -26,6 +29,10 @@ import io.e3fx.messages.WatchResponse;
 import io.e3fx.testkit.FreePorts;
 import io.grpc.Status;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -265,6 +272,41 @@ class CtlV3Test {
         assertThat(lines).hasSize(2);
         assertThat(lines.getFirst().split("mod_revision")).hasSize(4);
         assertThat(lines.getFirst().substring(0, 100)).contains("\"revision\":7");
+    }
+
+    @Test
+    void watchExitsWhenOutputIsClosed() {
+        member.respond(Status.OK, created(), events(1, "b"), canceled());
+
+        assertThat(statusWithClosedOutput("ctl", "watch", "a")).isZero();
+    }
+
+    @Test
+    void keepAliveExitsWhenOutputIsClosed() {
+        member.respond(Status.OK, LeaseKeepAliveResponse.newBuilder().setTTL(1).build());
+        member.respond(STOPPED);
+
+        assertThat(statusWithClosedOutput("ctl", "lease", "keep-alive", "ff")).isZero();
+    }
+
+    @Test
+    void printsAuthStatus() {
+        member.respond(
+                Status.OK,
+                AuthStatusResponse.newBuilder()
+                        .setEnabled(true)
+                        .setAuthRevision(4)
+                        .build());
+
+        assertThat(ctl("auth", "status"))
+                .isEqualTo(new CtlRun(0, "Authentication Status: true\nAuthRevision: 4\n", ""));
+        assertThat(member.calls().getLast().method()).isEqualTo("Auth/AuthStatus");
+    }
+
+    private int statusWithClosedOutput(String... arguments) {
+        PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        closed.close();
+        return Main.run(new Console(InputStream.nullInputStream(), closed, closed), environment(), arguments);
     }
 
     private static WatchResponse created() {

@@ -16,9 +16,10 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Simulates the responses of etcd 3.5.30 to a user without the root role. */
-class RestrictedStatsTest {
+class V3StatsTest {
 
     private static final long MEMBER = 0x2e1259d415f2a040L;
 
@@ -59,10 +60,30 @@ class RestrictedStatsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"40, 40", "0, 100"})
+    void reportsAppliedIndexUnlessServerOmitsIt(long applied, long expected) throws Exception {
+        MaintenanceGrpc.MaintenanceImplBase maintenance = new MaintenanceGrpc.MaintenanceImplBase() {
+            @Override
+            public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
+                response.onNext(StatusResponse.newBuilder()
+                        .setRaftIndex(100)
+                        .setRaftAppliedIndex(applied)
+                        .build());
+                response.onCompleted();
+            }
+        };
+        try (FakeEtcd member = new FakeEtcd(maintenance, new Members(true));
+                V3Client client = client(member)) {
+            assertThat(client.stats().raftIndex()).hasValue(expected);
+        }
+    }
+
     private static V3Client client(FakeEtcd member) {
         return new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
     }
 
+    /** Simulates the responses of etcd 3.5.30 to a user without the root role. */
     private static final class RootOnlyMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> response) {

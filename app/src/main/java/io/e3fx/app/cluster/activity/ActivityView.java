@@ -15,10 +15,13 @@ import io.e3fx.app.ui.Table;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
+import java.text.DecimalFormat;
+import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -50,6 +53,7 @@ final class ActivityView extends BorderPane {
     private final ComboBox<Measure> measure;
     private final ToggleButton byKey;
     private final Latest lookup;
+    private final NumberFormat rateFormat = new DecimalFormat("#,##0.0");
     private final Label summary = Nodes.label("", "remark");
     private final ObservableValue<Boolean> onScreen = Nodes.onScreen(this);
     private boolean hasShownRows;
@@ -65,7 +69,7 @@ final class ActivityView extends BorderPane {
         table = ui.<Row>table("table", "title").identifiedBy(Row::name).onOpen(row -> open(row, reveal));
         table.column("name", 520, this::name).sortedBy(Comparator.comparing(Row::name));
         measure.getItems().forEach(this::addColumn);
-        table.column("chart", 150, _ -> "", this::drawChart);
+        table.column("chart", 150, _ -> "", this::showChart);
         table.getColumns().getLast().setMinWidth(150);
         setTop(header());
         setCenter(table);
@@ -144,7 +148,9 @@ final class ActivityView extends BorderPane {
             growTable(2 * ROW_HEIGHT);
         }
         table.setRows(byKey.isSelected() ? rates.keys() : rates.prefixes());
-        table.empty().display(Icon.LIVE, "", ui.text(isRunning ? "waiting" : "intro"));
+        if (table.getItems().isEmpty()) {
+            table.empty().display(Icon.LIVE, "", ui.text(isRunning ? "waiting" : "intro"));
+        }
     }
 
     /** Adds one row of height per pulse. Creating all of the table's cells in one pulse would stall the window. */
@@ -175,10 +181,21 @@ final class ActivityView extends BorderPane {
 
     private String rate(Row row, Measure shown) {
         double rate = row.perSecond(shown);
-        return shown == Measure.BYTES ? Sizes.text((long) Math.ceil(rate)) : ui.text("rate", rate);
+        return shown == Measure.BYTES ? Sizes.text((long) Math.ceil(rate)) : rateFormat.format(rate);
     }
 
-    private void drawChart(Labeled cell, Row row) {
+    /** A table updates each cell three times when its rows are replaced, so an unchanged chart is not redrawn. */
+    private void showChart(Labeled cell, Row row) {
+        Pane chart = (Pane) cell.getProperties().computeIfAbsent("chart", _ -> new Pane(new Polyline()));
+        cell.setGraphic(chart);
+        var content = Map.entry(row, measure.getValue());
+        if (!content.equals(chart.getUserData())) {
+            chart.setUserData(content);
+            drawChart(cell, chart, row);
+        }
+    }
+
+    private void drawChart(Labeled cell, Pane chart, Row row) {
         long[] values = row.history().stream()
                 .mapToLong(second -> second.get(measure.getValue()))
                 .toArray();
@@ -188,12 +205,10 @@ final class ActivityView extends BorderPane {
             points.add((double) (TopWrites.HISTORY_SECONDS - values.length + i) * PIXELS_PER_SECOND);
             points.add(CHART_HEIGHT * (1 - (double) values[i] / Math.max(1, peak)));
         }
-        Pane chart = (Pane) cell.getProperties().computeIfAbsent("chart", _ -> new Pane(new Polyline()));
         ((Polyline) chart.getChildren().getFirst()).getPoints().setAll(points);
         chart.setPrefHeight(CHART_HEIGHT);
         chart.setMaxHeight(CHART_HEIGHT);
         Nodes.style(chart, "activity-chart", true);
-        cell.setGraphic(chart);
         cell.setAccessibleText(ui.text("peak", peak));
     }
 }

@@ -8,10 +8,14 @@ import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Checks that docs/configuration.md matches the flags. */
+/** Checks that docs/configuration.md lists the unsupported flags; {@link FlagsTest} checks the help for the others. */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/configuration.md");
 
@@ -21,21 +25,25 @@ class ConfigurationPageTest {
                 .filter(line -> line.startsWith("| `"))
                 .toList();
 
+        Map<String, List<String>> namesByTreatment = new LinkedHashMap<>();
+        for (Flag<?> flag : Flags.ALL) {
+            treatment(flag)
+                    .ifPresent(text -> namesByTreatment
+                            .computeIfAbsent(text, _ -> new ArrayList<>())
+                            .add(flag.name()));
+        }
+
         assertThat(onPage)
-                .containsExactlyElementsOf(Flags.ALL.stream()
-                        .filter(flag -> !(flag.treatment() instanceof OtherVersion))
-                        .map(ConfigurationPageTest::row)
+                .containsExactlyElementsOf(namesByTreatment.entrySet().stream()
+                        .map(row -> "| `%s` | %s. |".formatted(String.join("`, `", row.getValue()), row.getKey()))
                         .toList());
     }
 
-    private static String row(Flag<?> flag) {
-        String defaultText = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
-        String meaningAndStatus = switch (flag.treatment()) {
-            case Used used -> used.help() + " | supported";
-            case WithoutEffect without -> "No effect: " + without.reason() + ". | accepted with a warning";
-            case OtherVersion _ -> throw new IllegalArgumentException(flag.name());
-            case Rejected rejected -> "Unavailable: " + rejected.reason() + ". | rejected";
+    private static Optional<String> treatment(Flag<?> flag) {
+        return switch (flag.treatment()) {
+            case WithoutEffect without -> Optional.of("Ignored: " + without.reason());
+            case Rejected rejected -> Optional.of("Rejected: " + rejected.reason());
+            case Used _, OtherVersion _ -> Optional.empty();
         };
-        return "| `%s` | %s | %s |".formatted(flag.name(), defaultText, meaningAndStatus);
     }
 }

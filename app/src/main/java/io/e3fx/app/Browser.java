@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -49,10 +50,18 @@ public final class Browser extends Application {
         wiring.window().show();
         loaded.corruptFile().ifPresent(wiring::warnOfCorruptSettings);
         // getParameters() is null unless JavaFX launched this instance.
-        Optional.ofNullable(getParameters())
-                .map(Parameters::getRaw)
-                .orElse(List.of())
-                .forEach(file -> wiring.window().openSnapshot(Path.of(file)));
+        List<Path> files = Optional.ofNullable(getParameters()).map(Parameters::getRaw).orElse(List.of()).stream()
+                .map(Path::of)
+                .toList();
+        files.forEach(wiring.window()::openSnapshot);
+        // Without the export, FinderEvents cannot be loaded. Only the application bundle needs it.
+        if (OperatingSystem.current() == OperatingSystem.MAC
+                && Application.class.getModule().isExported("com.sun.glass.ui", Browser.class.getModule())) {
+            FinderEvents.install(files, file -> {
+                stage.setIconified(false);
+                wiring.window().openSnapshot(file);
+            });
+        }
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
     }
 

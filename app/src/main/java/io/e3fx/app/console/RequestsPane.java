@@ -49,7 +49,7 @@ final class RequestsPane extends BorderPane {
         table.empty().display(Icon.TERMINAL, ui.text("none.title"), ui.text("none.sentence"));
         table.setContextMenu(menu(() -> run.accept(table.selected().map(LoggedRequest::request))));
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
-            if (press.isShortcutDown() && press.getCode() == KeyCode.C) {
+            if (press.isShortcutDown() && !press.isAltDown() && press.getCode() == KeyCode.C) {
                 copy(Program.CURL, "copied.line.CURL");
                 press.consume();
             }

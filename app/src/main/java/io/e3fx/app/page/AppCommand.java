@@ -8,6 +8,7 @@ import java.util.Optional;
  * A menu command. A {@link Feature} declares its own commands as constants.
  *
  * @param name the bundle key of its label, without the {@code menu.} prefix
+ * @param shortcut its keys on Linux, which {@link Shortcuts#of(String)} adapts to the current system
  * @param place where it appears in the menu
  * @param isToggle whether menus show it as a check item, with the state from {@link CommandTable#toggle}
  */
@@ -38,15 +39,9 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         MARK
     }
 
-    /** The shortcut for Replace. It differs on macOS, where Command+H hides the window. */
-    private static final String REPLACE_KEYS = Shortcuts.IS_MAC ? "Shortcut+Alt+F" : "Shortcut+H";
+    public static final AppCommand BACK = new AppCommand("back", Icon.CHEVRON_LEFT, "Alt+Left", Place.PAGE);
 
-    /** The Back command. Its shortcut differs on macOS, where Option+arrow moves the cursor by words. */
-    public static final AppCommand BACK = new AppCommand(
-            "back", Icon.CHEVRON_LEFT, Shortcuts.IS_MAC ? "Shortcut+Open Bracket" : "Alt+Left", Place.PAGE);
-
-    public static final AppCommand FORWARD = new AppCommand(
-            "forward", Icon.CHEVRON_RIGHT, Shortcuts.IS_MAC ? "Shortcut+Close Bracket" : "Alt+Right", Place.PAGE);
+    public static final AppCommand FORWARD = new AppCommand("forward", Icon.CHEVRON_RIGHT, "Alt+Right", Place.PAGE);
     public static final AppCommand NEW_KEY = new AppCommand("newKey", Icon.ADD_KEY, "Shortcut+N", Place.PAGE);
     public static final AppCommand NEW_DIRECTORY =
             new AppCommand("newDirectory", Icon.ADD_DIRECTORY, "Shortcut+Shift+N", Place.PAGE);
@@ -77,7 +72,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand COPY_HTTPIE = new AppCommand("copyHttpie", Place.PAGE);
     public static final AppCommand GO_TO = new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE);
     public static final AppCommand FIND = new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE);
-    public static final AppCommand REPLACE = new AppCommand("replace", REPLACE_KEYS, Place.PAGE);
+    public static final AppCommand REPLACE = new AppCommand("replace", "Shortcut+H", Place.PAGE);
     public static final AppCommand FIND_NEXT = new AppCommand("findNext", "F3", Place.PAGE);
     public static final AppCommand FIND_PREVIOUS = new AppCommand("findPrevious", "Shift+F3", Place.PAGE);
     public static final AppCommand GO_TO_LINE = new AppCommand("goToLine", "Shortcut+G", Place.PAGE);

@@ -7,6 +7,7 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.MenuItems;
 import io.e3fx.app.shell.workspace.Tools;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
 /**
@@ -264,7 +264,7 @@ final class MenuModel {
 
     private MenuItem item(AppCommand command) {
         MenuItem item = (command.needsCluster() ? page : window).item(command);
-        command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
+        command.shortcut().map(Shortcuts::of).ifPresent(item::setAccelerator);
         items.put(command, item);
         return item;
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.os.OperatingSystem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
@@ -8,8 +9,10 @@ import javafx.scene.input.KeyEvent;
 /** Key combinations that differ between platforms. */
 public final class Shortcuts {
 
+    private static final OperatingSystem OS = OperatingSystem.current();
+
     /** Whether the keyboard conventions are those of macOS. */
-    public static final boolean IS_MAC = System.getProperty("os.name", "").startsWith("Mac");
+    public static final boolean IS_MAC = OS == OperatingSystem.MAC;
 
     private static final KeyCombination DELETE_KEY = new KeyCodeCombination(KeyCode.DELETE);
     private static final KeyCombination COMMAND_BACKSPACE =
@@ -19,6 +22,51 @@ public final class Shortcuts {
     public static final KeyCombination DELETE = IS_MAC ? COMMAND_BACKSPACE : DELETE_KEY;
 
     private Shortcuts() {}
+
+    /** Returns this system's equivalent of a Linux shortcut. */
+    public static KeyCombination of(String keys) {
+        return of(keys, OS);
+    }
+
+    /**
+     * Returns a system's equivalent of a Linux shortcut. It avoids the modifiers that type characters: Option without Command on macOS, and Ctrl+Alt on Windows, which is how AltGr is reported.
+     */
+    public static KeyCombination of(String keys, OperatingSystem os) {
+        return KeyCombination.valueOf(
+                switch (os) {
+                    case LINUX -> keys;
+                    case MAC -> forMac(keys);
+                    case WINDOWS -> keys.replace("Shortcut+Alt+", "Shift+Alt+");
+                });
+    }
+
+    private static String forMac(String keys) {
+        return switch (keys) {
+            // Command+H hides the window.
+            case "Shortcut+H" -> "Shortcut+Alt+F";
+            // Option+arrow moves the cursor by words.
+            case "Alt+Left" -> "Shortcut+Open Bracket";
+            case "Alt+Right" -> "Shortcut+Close Bracket";
+            // Command+Option+Z is Revert.
+            case "Alt+Z" -> "Shortcut+Alt+L";
+            default -> keys.contains("Alt+") && !keys.contains("Shortcut+") ? "Shortcut+" + keys : keys;
+        };
+    }
+
+    /** Whether a key-typed event enters text, which includes characters typed with AltGr or Option. */
+    public static boolean isText(KeyEvent typed) {
+        return isText(typed, OS);
+    }
+
+    static boolean isText(KeyEvent typed, OperatingSystem os) {
+        String text = typed.getCharacter();
+        boolean isPlain = !typed.isControlDown() && !typed.isAltDown();
+        boolean isThirdLevel = typed.isAltDown() && (typed.isControlDown() || os == OperatingSystem.MAC);
+        return (isPlain || isThirdLevel)
+                && !typed.isMetaDown()
+                && !text.isEmpty()
+                && !Character.isISOControl(text.charAt(0));
+    }
 
     /** Whether the event is Delete or Command+Backspace. */
     public static boolean isDelete(KeyEvent press) {

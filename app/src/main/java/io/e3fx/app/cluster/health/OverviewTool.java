@@ -14,6 +14,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.health.Finding;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.input.KeyCombination;
 
 /** The overview of the Cluster page, and the banners for critical findings above all other pages. Confined to the FX thread. */
 public final class OverviewTool implements Tool {
@@ -104,8 +104,7 @@ public final class OverviewTool implements Tool {
         Button reclaim = button(
                 Icon.REFRESH, "maintenance.RECLAIM", "reclaim-space", () -> commands.run(MaintenanceTool.RECLAIM));
         reclaim.setText(reclaim.getText() + "  "
-                + KeyCombination.valueOf(MaintenanceTool.RECLAIM.shortcut().orElseThrow())
-                        .getDisplayText());
+                + Shortcuts.of(MaintenanceTool.RECLAIM.shortcut().orElseThrow()).getDisplayText());
         return commands.bind(MaintenanceTool.RECLAIM, reclaim);
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import javafx.scene.control.Button;
@@ -14,7 +15,6 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -107,8 +107,8 @@ final class RevisionBar extends VBox {
         Button button = button(id, command.icon().orElse(Icon.DELETE), command.text(), () -> commands.run(command));
         button.disableProperty().bind(commands.enabledProperty(command).not());
         command.shortcut()
-                .ifPresent(keys -> button.setTooltip(new Tooltip(
-                        ui.text("ofSelection", KeyCombination.valueOf(keys).getDisplayText()))));
+                .ifPresent(keys -> button.setTooltip(
+                        new Tooltip(ui.text("ofSelection", Shortcuts.of(keys).getDisplayText()))));
         return button;
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.shell.settings;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javafx.application.Application;
 import javafx.application.ColorScheme;
@@ -19,6 +22,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Scene;
+import javafx.scene.text.Font;
 import javafx.stage.Window;
 
 /** The colour theme and zoom level of all windows. Changes apply immediately. Confined to the FX thread. */
@@ -32,6 +36,7 @@ public final class Theme implements AutoCloseable {
     /** Matches pixel lengths in a style sheet, except 1px hairlines, which are not scaled. */
     private static final Pattern LENGTH = Pattern.compile("(?<![\\w.])(?!1px)(\\d+)px");
 
+    private static final String GENERIC_MONOSPACE = "monospace";
     private static final String COMMON_NAME = "app.css";
     private static final String COMMON = sheet(COMMON_NAME);
     private static final String LIGHT = sheet("light.css");
@@ -42,7 +47,9 @@ public final class Theme implements AutoCloseable {
 
     private final ObjectProperty<Settings.Appearance> appearance;
     private final ObjectProperty<Integer> zoomPercent = new SimpleObjectProperty<>(DEFAULT_ZOOM_PERCENT);
-    private String common = COMMON;
+    private final String monospace = monospace(
+            OperatingSystem.current(), family -> Font.font(family).getFamily().equals(family));
+    private String common = commonSheet(DEFAULT_ZOOM_PERCENT, monospace);
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Applies the theme to every window that is shown from now on. */
@@ -57,7 +64,7 @@ public final class Theme implements AutoCloseable {
         subscriptions.add(() -> Window.getWindows().removeListener(onNewWindows));
         subscriptions.add(appearance.subscribe(_ -> apply()));
         subscriptions.add(zoomPercent.subscribe((_, percent) -> {
-            common = zoomed(percent);
+            common = commonSheet(percent, monospace);
             List.copyOf(Window.getWindows()).forEach(this::applyTo);
         }));
         subscriptions.add(Platform.getPreferences().colorSchemeProperty().subscribe(_ -> apply()));
@@ -115,13 +122,23 @@ public final class Theme implements AutoCloseable {
         }
     }
 
-    /** Returns the URL of the common style sheet with its lengths scaled by this percentage. */
-    private static String zoomed(int percent) {
-        if (percent == DEFAULT_ZOOM_PERCENT) {
+    /** Returns the system's monospace font family. Except on Linux, JavaFX maps the generic family to Courier New. */
+    static String monospace(OperatingSystem os, Predicate<String> isInstalled) {
+        Optional<String> family = switch (os) {
+            case LINUX -> Optional.empty();
+            case MAC -> Optional.of("Menlo");
+            case WINDOWS -> Optional.of("Consolas");
+        };
+        return family.filter(isInstalled).orElse(GENERIC_MONOSPACE);
+    }
+
+    /** Returns the URL of the common style sheet with scaled lengths and the given monospace font. JavaFX's CSS has neither fallback lists nor variables for fonts. */
+    static String commonSheet(int percent, String monospace) {
+        if (percent == DEFAULT_ZOOM_PERCENT && monospace.equals(GENERIC_MONOSPACE)) {
             return COMMON;
         }
         try (InputStream in = Objects.requireNonNull(Theme.class.getResourceAsStream(COMMON_NAME))) {
-            String sheet = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            String sheet = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace(GENERIC_MONOSPACE, monospace);
             String larger = LENGTH.matcher(sheet)
                     .replaceAll(length -> Integer.parseInt(length.group(1)) * percent / 100.0 + "px");
             return "data:text/css;base64,"

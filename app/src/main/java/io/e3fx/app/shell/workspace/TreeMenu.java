@@ -228,7 +228,7 @@ final class TreeMenu {
 
     private MenuItem item(AppCommand command) {
         MenuItem item = factory.item(command);
-        command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
+        command.shortcut().map(Shortcuts::of).ifPresent(item::setAccelerator);
 
         return item;
     }

@@ -15,6 +15,7 @@ import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
@@ -176,11 +177,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     /** Redirects typing in the tree to Find. */
     private void typed(KeyEvent typed) {
         String text = typed.getCharacter();
-        boolean isText = !text.isBlank()
-                && !Character.isISOControl(text.charAt(0))
-                && !typed.isShortcutDown()
-                && !typed.isAltDown();
-        if (isText) {
+        if (Shortcuts.isText(typed) && !text.isBlank()) {
             search.find(text);
             typed.consume();
         }

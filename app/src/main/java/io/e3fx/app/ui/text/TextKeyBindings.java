@@ -2,6 +2,7 @@ package io.e3fx.app.ui.text;
 
 import static io.e3fx.app.ui.Shortcuts.IS_MAC;
 
+import io.e3fx.app.ui.Shortcuts;
 import java.util.function.IntUnaryOperator;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -265,16 +266,9 @@ final class TextKeyBindings {
     }
 
     private void typed(KeyEvent typed) {
-        String characters = typed.getCharacter();
-        boolean isCommand = typed.isControlDown() || typed.isAltDown() || typed.isMetaDown();
-        boolean isThirdLevel = typed.isAltDown() && !typed.isMetaDown() && (typed.isControlDown() || IS_MAC);
-        if ((isCommand && !isThirdLevel) || characters.isEmpty()) {
-            return;
-        }
-        char first = characters.charAt(0);
-        if (first > 0x1F && first != 0x7F && first != KeyEvent.CHAR_UNDEFINED.charAt(0) && view.requestEditing()) {
+        if (Shortcuts.isText(typed) && view.requestEditing()) {
             goal = -1;
-            buffer.type(characters);
+            buffer.type(typed.getCharacter());
             typed.consume();
         }
     }

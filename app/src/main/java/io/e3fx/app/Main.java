@@ -3,6 +3,7 @@ package io.e3fx.app;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.json.JsonObject;
+import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import javafx.application.Application;
@@ -18,7 +19,7 @@ public final class Main {
     /** Opens the window and returns when it is closed. */
     public static void main(String[] arguments) {
         Scheduler.SYSTEM.start("preload", Main::preload);
-        Application.launch(Browser.class, arguments);
+        Application.launch(Browser.class, ProcessArguments.of(Main.class, arguments));
     }
 
     /** Loads the texts, the locale's formats and the JSON parser while JavaFX loads its native libraries. */

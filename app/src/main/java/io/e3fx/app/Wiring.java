@@ -18,6 +18,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -124,6 +125,6 @@ public final class Wiring {
 
     private static Path userSettings() {
         return SettingsFile.userFolder(
-                System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
+                System.getenv(), OperatingSystem.current(), Path.of(System.getProperty("user.home")));
     }
 }

@@ -8,6 +8,7 @@ import io.e3fx.node.config.NodeConfig.LogOutput;
 import io.e3fx.node.config.Usage;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.tls.CipherSuites;
+import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,8 @@ public final class Main {
 
     private Main() {}
 
-    public static void main(String[] args) {
+    public static void main(String[] decoded) {
+        String[] args = ProcessArguments.of(Main.class, decoded);
         try {
             switch (Invocation.of(List.of(args), System.getenv())) {
                 case Invocation.Help _ -> System.out.print(Usage.help());

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Waits for the owner (the process that started this member) to exit, which closes a pipe to this member. The member
  * then exits too, unless it is detached. A detached member exits once its marker file is deleted and no owner holds the
- * adjacent {@code lock} file.
+ * adjacent {@code lock} file. It also exits when {@code stop-PID} appears there, because Windows has no SIGTERM.
  */
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
@@ -48,7 +48,12 @@ final class OwnerWatch {
         }
         log.info("the owner process exited; this member is detached and keeps running");
         Path lock = detachMarker.get().resolveSibling("lock");
+        Path stop = lock.resolveSibling("stop-" + ProcessHandle.current().pid());
         while (Files.exists(detachMarker.get()) || isHeld(lock)) {
+            if (stop.toFile().delete()) {
+                log.info("received a stop request file={}", stop);
+                return;
+            }
             Thread.sleep(interval);
         }
         log.info("this member is no longer detached and has no owner process");

@@ -60,6 +60,17 @@ class OwnerWatchTest {
     }
 
     @Test
+    void detachedMemberConsumesItsStopRequest() throws Exception {
+        Files.createFile(stay);
+        Path request = Files.createFile(
+                folder.resolve("stop-" + ProcessHandle.current().pid()));
+
+        OwnerWatch.await(InputStream.nullInputStream(), Optional.of(stay), INTERVAL);
+
+        assertThat(request).doesNotExist();
+    }
+
+    @Test
     void detectsHeldLock() throws Exception {
         assertThat(OwnerWatch.isHeld(folder.resolve("missing"))).isFalse();
         assertThat(OwnerWatch.isHeld(lock)).isFalse();

@@ -8,6 +8,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.os.OperatingSystem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats requests to one cluster as POSIX shell commands. A command names the user and prompts for the password, so it
+ * Formats requests to one cluster as shell commands. A command names the user and prompts for the password, so it
  * never contains a secret. Immutable.
  *
  * @param user empty for anonymous requests
@@ -68,7 +69,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     public String curl(RawRequest request) {
-        return where() + curlCommand(request);
+        return forItsHost(curlCommand(request));
     }
 
     private String curlCommand(RawRequest plain) {
@@ -103,7 +104,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     public String httpie(RawRequest request) {
-        return where() + httpieLine(request);
+        return forItsHost(httpieLine(request));
     }
 
     private String httpieLine(RawRequest plain) {
@@ -147,7 +148,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
 
     /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
     public Optional<String> etcdctl(RawRequest request) {
-        return etcdctlLine(request).map(line -> where() + line);
+        return etcdctlLine(request).map(this::forItsHost);
     }
 
     private Optional<String> etcdctlLine(RawRequest request) {
@@ -173,9 +174,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 });
     }
 
-    private String where() {
+    private String forItsHost(String posix) {
         String files = tlsFiles("", "", "").isEmpty() ? "" : ", with the paths of the TLS files there";
-        return ssh.map(host -> "# Run on the SSH host " + host + files + "\n").orElse("");
+        return ssh.map(host -> "# Run on the SSH host " + host + files + "\n" + posix)
+                .orElseGet(() -> NativeSyntax.of(posix, OperatingSystem.current()));
     }
 
     private String url(RawRequest request) {

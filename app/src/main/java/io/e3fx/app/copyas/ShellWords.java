@@ -1,11 +1,12 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.os.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Splits a command line as a POSIX shell does, without running or expanding anything. Unlike in a shell, an ampersand
- * inside a word is literal, because users often forget to quote URLs.
+ * inside a word is literal, because users often forget to quote URLs. On Windows, so is a backslash in a path.
  */
 public final class ShellWords {
 
@@ -32,6 +33,7 @@ public final class ShellWords {
     private static final String ESCAPED_IN_DOUBLE_QUOTES = "$`\"\\";
 
     private final String line;
+    private final OperatingSystem os;
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
     private boolean isInWord;
@@ -41,6 +43,11 @@ public final class ShellWords {
     private int at;
 
     private ShellWords(String line) {
+        this(line, OperatingSystem.current());
+    }
+
+    ShellWords(String line, OperatingSystem os) {
+        this.os = os;
         this.line = line;
     }
 
@@ -65,7 +72,7 @@ public final class ShellWords {
         return words.split(true);
     }
 
-    private Command split(boolean isOneLine) throws UnsupportedSyntaxException {
+    Command split(boolean isOneLine) throws UnsupportedSyntaxException {
         while (at < line.length() && !isPipe() && !(isOneLine && reachesLineEnd())) {
             char c = line.charAt(at++);
             switch (c) {
@@ -163,6 +170,9 @@ public final class ShellWords {
             at++;
         }
         char next = line.charAt(at++);
+        if (os.isWindows() && (Character.isLetterOrDigit(next) || "._-".indexOf(next) >= 0)) {
+            add('\\');
+        }
         if (next != '\n') {
             add(next);
         } else if (line.startsWith(NEXT_PROMPT, at)) {

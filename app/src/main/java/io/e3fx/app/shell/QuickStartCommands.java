@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.copyas.NativeSyntax;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
@@ -8,6 +9,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.os.OperatingSystem;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -25,7 +27,10 @@ final class QuickStartCommands {
     static List<String> lines(ApiVersion api, Endpoint member) {
         return switch (api) {
             case V2 -> v2(new RequestText(member));
-            case V3 -> v3(member);
+            case V3 ->
+                v3(member).stream()
+                        .map(line -> NativeSyntax.of(line, OperatingSystem.current()))
+                        .toList();
         };
     }
 

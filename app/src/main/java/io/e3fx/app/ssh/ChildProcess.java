@@ -1,9 +1,10 @@
 package io.e3fx.app.ssh;
 
+import io.e3fx.os.OperatingSystem;
+import io.e3fx.os.UserCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** A process that does not outlive the app. Closing it also stops its descendants. Used by one thread. */
 final class ChildProcess implements AutoCloseable {
 
-    static final boolean IS_POSIX =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+    static final boolean IS_POSIX = !OperatingSystem.current().isWindows();
 
     private static final int MAX_LINES = 20;
 
@@ -36,7 +36,7 @@ final class ChildProcess implements AutoCloseable {
 
     /** Starts the process. {@code temporary} is deleted if the app is killed. */
     ChildProcess(ProcessBuilder builder, Optional<Path> temporary) throws IOException {
-        process = builder.redirectErrorStream(true).start();
+        process = UserCommand.start(builder.redirectErrorStream(true));
         reader = Thread.ofPlatform().daemon().name("tunnel-output").start(this::read);
         try {
             if (IS_POSIX) {

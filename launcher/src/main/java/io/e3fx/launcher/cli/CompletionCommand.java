@@ -4,6 +4,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.completion.Completion;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,8 +52,7 @@ final class CompletionCommand implements Callable<Integer> {
         // Ignore E3FX_HOME here: the script reads that variable itself, and needs only the default directory.
         Map<String, String> others = new HashMap<>(context.environment());
         others.remove("E3FX_HOME");
-        Path home =
-                ClusterHome.of(others, System.getProperty("os.name"), userHome).root();
+        Path home = ClusterHome.of(others, OperatingSystem.current(), userHome).root();
         context.console().out().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
         return ExitCode.OK;
     }

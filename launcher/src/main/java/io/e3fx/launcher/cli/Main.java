@@ -27,11 +27,11 @@ import io.e3fx.launcher.cli.members.LeadCommand;
 import io.e3fx.launcher.cli.members.LifecycleCommand;
 import io.e3fx.launcher.cli.members.MembershipCommands;
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.launcher.cli.terminal.ProcessArguments;
 import io.e3fx.launcher.cli.transfer.ExportCommand;
 import io.e3fx.launcher.cli.transfer.ImportCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
+import io.e3fx.os.ProcessArguments;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,8 +71,8 @@ public final class Main {
                 var _ = BigDecimal.ONE.signum();
             });
         }
-        List<String> arguments = ProcessArguments.readable(Arrays.asList(args));
-        System.exit(run(Console.ofProcess(), System.getenv(), arguments.toArray(String[]::new)));
+
+        System.exit(run(Console.ofProcess(), System.getenv(), ProcessArguments.of(Main.class, args)));
     }
 
     /** Runs one command; returns its exit status. */

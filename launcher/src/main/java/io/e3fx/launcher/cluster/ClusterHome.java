@@ -3,13 +3,13 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,29 +27,34 @@ public record ClusterHome(Path root) {
 
     /** Returns the current user's cluster home. */
     public static ClusterHome ofUser() {
-        return of(System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
+        return of(System.getenv(), OperatingSystem.current(), Path.of(System.getProperty("user.home")));
     }
 
     /**
      * Returns {@code E3FX_HOME} if it is set, and otherwise the platform's data directory: {@code $XDG_DATA_HOME/e3fx}
-     * or {@code ~/.local/share/e3fx}, {@code ~/Library/Application Support/e3fx}, or {@code %APPDATA%\e3fx}.
-     *
-     * @param osName the {@code os.name} system property
+     * or {@code ~/.local/share/e3fx}, {@code ~/Library/Application Support/e3fx}, or {@code %LOCALAPPDATA%\e3fx}. Clusters that an
+     * earlier version created in {@code %APPDATA%\e3fx} stay in use until the user moves them.
      */
-    public static ClusterHome of(Map<String, String> environment, String osName, Path userHome) {
+    public static ClusterHome of(Map<String, String> environment, OperatingSystem os, Path userHome) {
         Optional<Path> configured = variable(environment, "E3FX_HOME");
         if (configured.isPresent()) {
             return new ClusterHome(configured.get());
         }
-        String os = osName.toLowerCase(Locale.ROOT);
-        if (os.contains("mac")) {
+
+        if (os == OperatingSystem.MAC) {
             return new ClusterHome(
                     userHome.resolve("Library").resolve("Application Support").resolve("e3fx"));
         }
-        if (os.contains("win")) {
-            Path appData = variable(environment, "APPDATA")
-                    .orElseGet(() -> userHome.resolve("AppData").resolve("Roaming"));
-            return new ClusterHome(appData.resolve("e3fx"));
+        if (os.isWindows()) {
+            Path local = variable(environment, "LOCALAPPDATA")
+                    .orElse(userHome.resolve("AppData", "Local"))
+                    .resolve("e3fx");
+            Path roaming = variable(environment, "APPDATA")
+                    .orElse(userHome.resolve("AppData", "Roaming"))
+                    .resolve("e3fx");
+            boolean isRoaming =
+                    !Files.isDirectory(local.resolve("clusters")) && Files.isDirectory(roaming.resolve("clusters"));
+            return new ClusterHome(isRoaming ? roaming : local);
         }
         Path data = variable(environment, "XDG_DATA_HOME")
                 .filter(Path::isAbsolute)

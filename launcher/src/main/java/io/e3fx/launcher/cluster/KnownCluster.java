@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
+import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.process.Signals;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -346,7 +347,7 @@ public final class KnownCluster {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             List<ProcessHandle> running = files.runningProcesses();
             files.clearDetached();
-            running.forEach(ProcessHandle::destroy);
+            running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));
             ClusterOpening.awaitExit(running);
             return running.isEmpty() ? NOTHING_RAN : CommandHandler.ALL_STOPPED;
         } catch (IOException e) {

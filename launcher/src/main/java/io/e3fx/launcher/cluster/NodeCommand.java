@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The command line that starts one member. Immutable.
@@ -34,9 +32,6 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     /** Variables that members must not inherit: JVM options, jpackage's launcher state and systemd's notify socket. */
     private static final Set<String> EXCLUDED_VARIABLES =
             Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
-
-    private static final Pattern PLAIN_IN_SH = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
-    private static final Pattern PLAIN_IN_CMD = Pattern.compile("[A-Za-z0-9_+=:./\\\\-]+");
 
     // etcd's default timeouts allow for a real network; on loopback, elections can be faster.
     private static final String HEARTBEAT_MILLIS = "50";
@@ -145,25 +140,5 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || EXCLUDED_VARIABLES.contains(name));
         return builder;
-    }
-
-    /** One line to paste into this platform's shell. */
-    public String shellLine() {
-        return NodeRuntime.isWindows() ? windowsLine() : posixLine();
-    }
-
-    String posixLine() {
-        return arguments.stream().map(NodeCommand::quoteForSh).collect(Collectors.joining(" "));
-    }
-
-    /** Formats the command for cmd.exe. */
-    String windowsLine() {
-        return arguments.stream()
-                .map(a -> PLAIN_IN_CMD.matcher(a).matches() ? a : "\"" + a + "\"")
-                .collect(Collectors.joining(" "));
-    }
-
-    private static String quoteForSh(String argument) {
-        return PLAIN_IN_SH.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

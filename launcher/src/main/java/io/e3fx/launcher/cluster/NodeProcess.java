@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.logs.NodeLog;
+import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.PauseGuard;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.process.Signals;
@@ -168,7 +169,10 @@ final class NodeProcess {
             return;
         }
         ManagedProcess ending = running.get();
-        boolean isGraceful = !isPaused() && requestExit(ending);
+        boolean isGraceful = !isPaused();
+        if (isGraceful) {
+            requestExit(ending);
+        }
         if (!isGraceful || !exitsWithin(ending.handle(), deadline)) {
             ending.handle().destroyForcibly();
         }
@@ -241,22 +245,16 @@ final class NodeProcess {
         startFollowing(resumed, true);
     }
 
-    /** Requests a graceful exit. Returns false if there is no way to deliver the request. */
-    private static boolean requestExit(ManagedProcess ending) {
-        boolean isDelivered = false;
+    private void requestExit(ManagedProcess ending) {
         if (ending.child().isPresent()) {
             try {
                 ending.child().get().getOutputStream().close();
-                isDelivered = true;
+
             } catch (IOException _) {
                 // The process has just exited.
             }
         }
-        if (ending.handle().supportsNormalTermination()) {
-            ending.handle().destroy();
-            isDelivered = true;
-        }
-        return isDelivered;
+        DetachedProcess.requestStop(ending.handle(), command.detachedMarker());
     }
 
     private ManagedProcess running() throws ClusterException {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.DirectoryStream;
@@ -10,7 +11,6 @@ import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -68,7 +68,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     }
 
     Path java() {
-        return javaHome.resolve("bin").resolve(isWindows() ? "java.exe" : "java");
+        return javaHome.resolve("bin").resolve(OperatingSystem.current().executable("java"));
     }
 
     /** The command that runs the node with these arguments. */
@@ -87,10 +87,6 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         command.add(nodeJar.toString());
         command.addAll(arguments);
         return command;
-    }
-
-    public static boolean isWindows() {
-        return System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("win");
     }
 
     private static Optional<Path> besideLauncher() {

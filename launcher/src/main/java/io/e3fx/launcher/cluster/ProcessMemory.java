@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.os.OperatingSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class ProcessMemory {
 
     private static OptionalLong kibibytesByTool(long pid) throws IOException {
         String number = Long.toString(pid);
-        List<String> tool = NodeRuntime.isWindows()
+        List<String> tool = OperatingSystem.current().isWindows()
                 ? List.of("tasklist", "/FI", "PID eq " + number, "/FO", "CSV", "/NH")
                 : List.of("ps", "-o", "rss=", "-p", number);
         Process process = new ProcessBuilder(tool)

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.cluster.UpReport;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.os.OperatingSystem;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -70,15 +72,26 @@ class MainTest {
     }
 
     @Test
+    void examplesFollowTheShell() {
+        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379"), Shell.CMD, OperatingSystem.WINDOWS))
+                .startsWith("  set \"ETCDCTL_API=3\" & etcdctl put foo \"Hello foo\"")
+                .endsWith("  curl.exe -L http://127.0.0.1:2379/v2/members")
+                .noneMatch(line -> line.contains("'"));
+    }
+
+    @Test
     void examplesUseAllThreeMembers() {
-        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3")))
+        assertThat(UpReport.examples(
+                        Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3"),
+                        Shell.SH,
+                        OperatingSystem.LINUX))
                 .containsExactly(
                         "  ETCDCTL_API=3 etcdctl put foo \"Hello foo\"",
                         "  curl http://127.0.0.1:2379/v3/kv/put -d '{\"key\":\"Zm9v\",\"value\":\"SGVsbG8gZm9v\"}'",
                         "  curl -L http://127.0.0.1:2379/v2/keys/foo -XPUT -d value=\"Hello foo\"",
                         "  curl -L http://127.0.0.1:2/v2/keys/foo",
                         "  curl -L http://127.0.0.1:3/v2/members");
-        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:4001"))
+        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:4001"), Shell.SH, OperatingSystem.LINUX)
                         .getFirst())
                 .isEqualTo("  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
     }

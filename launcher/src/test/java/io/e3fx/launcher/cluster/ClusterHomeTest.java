@@ -3,11 +3,15 @@ package io.e3fx.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,41 +22,58 @@ class ClusterHomeTest {
 
     @Test
     void linuxKeepsDataBelowTheUsersHome() {
-        assertThat(ClusterHome.of(Map.of(), "Linux", USER).folder("default"))
+        assertThat(ClusterHome.of(Map.of(), OperatingSystem.LINUX, USER).folder("default"))
                 .isEqualTo(Path.of("/home/u/.local/share/e3fx/clusters/default"));
     }
 
     @Test
     void linuxFollowsXdgIfItIsAnAbsolutePath() {
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Linux", USER)
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), OperatingSystem.LINUX, USER)
                         .root())
                 .isEqualTo(Path.of("/data/e3fx"));
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "data"), "Linux", USER)
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "data"), OperatingSystem.LINUX, USER)
                         .root())
                 .isEqualTo(Path.of("/home/u/.local/share/e3fx"));
     }
 
     @Test
     void macosKeepsDataInApplicationSupport() {
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Mac OS X", USER)
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), OperatingSystem.MAC, USER)
                         .root())
                 .isEqualTo(Path.of("/home/u/Library/Application Support/e3fx"));
     }
 
     @Test
-    void windowsKeepsDataInAppData() {
-        assertThat(ClusterHome.of(Map.of("APPDATA", "/roaming"), "Windows 11", USER)
+    void windowsKeepsDataInLocalAppData() {
+        assertThat(ClusterHome.of(Map.of("LOCALAPPDATA", "/local"), OperatingSystem.WINDOWS, USER)
                         .root())
-                .isEqualTo(Path.of("/roaming/e3fx"));
-        assertThat(ClusterHome.of(Map.of(), "Windows 11", USER).root())
-                .isEqualTo(Path.of("/home/u/AppData/Roaming/e3fx"));
+                .isEqualTo(Path.of("/local/e3fx"));
+        assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, USER).root())
+                .isEqualTo(Path.of("/home/u/AppData/Local/e3fx"));
+    }
+
+    @Test
+    void windowsFindsRoamingClustersUntilTheyAreMoved(@TempDir Path user) throws IOException {
+        Path roaming = Files.createDirectories(user.resolve("AppData/Roaming/e3fx"));
+        Path local = Files.createDirectories(user.resolve("AppData/Local/e3fx"));
+        assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, user).root())
+                .isEqualTo(local);
+
+        Files.createDirectory(roaming.resolve("clusters"));
+        assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, user).root())
+                .isEqualTo(roaming);
+
+        Files.createDirectory(local.resolve("clusters"));
+        assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, user).root())
+                .isEqualTo(local);
     }
 
     @Test
     void e3fxHomeTakesPrecedence() {
         Map<String, String> environment = Map.of("E3FX_HOME", "/mine/../ours", "XDG_DATA_HOME", "/data");
 
-        assertThat(ClusterHome.of(environment, "Linux", USER).root()).isEqualTo(Path.of("/ours"));
+        assertThat(ClusterHome.of(environment, OperatingSystem.LINUX, USER).root())
+                .isEqualTo(Path.of("/ours"));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -59,7 +60,9 @@ class KilledMembersIT {
             int before = acknowledged.size();
             for (String victim : VICTIMS) {
                 byHand.add(new ProcessBuilder(
-                                "sh", "-c", "exec " + cluster.command(victim).shellLine())
+                                "sh",
+                                "-c",
+                                "exec " + Shell.SH.line(cluster.command(victim).arguments()))
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
                         .start());

@@ -9,6 +9,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -118,7 +119,9 @@ class LocalClusterIT {
         }
 
         Process byHand = new ProcessBuilder(
-                        "sh", "-c", "exec " + cluster.command("etcd2").shellLine())
+                        "sh",
+                        "-c",
+                        "exec " + Shell.SH.line(cluster.command("etcd2").arguments()))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("by-hand.log").toFile())
                 .start();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.condition.OS;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths")
 class NodeCommandTest {
-
-    private static final Path DETACHED_MARKER = Path.of("stay");
 
     private static final NodeRuntime RUNTIME =
             new NodeRuntime(Path.of("/opt/jdk 25"), Path.of("/opt/it's/lib/node/node-1.jar"), Optional.empty());
@@ -73,34 +70,6 @@ class NodeCommandTest {
         assertThat(command().owned())
                 .containsSubsequence(command().arguments())
                 .endsWith("--exit-on-stdin-close", "--stay-file", "/data/default/stay", "--fault-injection");
-    }
-
-    @Test
-    void posixLineQuotesSpecialCharacters() {
-        assertThat(new NodeCommand(List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"), DETACHED_MARKER)
-                        .posixLine())
-                .isEqualTo("a 'b c' 'it'\\''s' '*' '$x' '' 'ü' k=v,w:/x");
-    }
-
-    @Test
-    void posixLineRoundTripsThroughShell() throws Exception {
-        List<String> arguments = List.of("printf", "%s\\n", "a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~");
-
-        Process shell = new ProcessBuilder("sh", "-c", new NodeCommand(arguments, DETACHED_MARKER).posixLine()).start();
-        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(shell.waitFor()).isZero();
-        assertThat(printed.split("\n", -1))
-                .containsExactly("a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~", "");
-    }
-
-    @Test
-    void windowsLineUsesDoubleQuotes() {
-        assertThat(new NodeCommand(
-                                List.of("C:\\jdk 25\\bin\\java.exe", "-cp", "C:\\lib\\*", "--name", "etcd1"),
-                                DETACHED_MARKER)
-                        .windowsLine())
-                .isEqualTo("\"C:\\jdk 25\\bin\\java.exe\" -cp \"C:\\lib\\*\" --name etcd1");
     }
 
     private static NodeCommand command() {

@@ -1,7 +1,7 @@
 package io.e3fx.files;
 
+import io.e3fx.os.OperatingSystem;
 import java.io.Closeable;
-import java.io.File;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +25,7 @@ import java.util.UUID;
  * the whole new content. The static {@code write} methods also sync the directory. Not thread-safe.
  */
 public final class AtomicFile implements Closeable {
-    private static final boolean IS_WINDOWS = File.separatorChar == '\\';
+    private static final boolean IS_WINDOWS = OperatingSystem.current().isWindows();
     private static final int RENAME_PAUSE_MILLIS = 20;
 
     /**

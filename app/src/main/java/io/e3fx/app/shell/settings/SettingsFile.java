@@ -3,11 +3,11 @@ package io.e3fx.app.shell.settings;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,12 +24,12 @@ public final class SettingsFile {
     }
 
     /** Returns the platform's conventional folder for settings. */
-    public static Path userFolder(Map<String, String> environment, String osName, Path userHome) {
-        String os = osName.toLowerCase(Locale.ROOT);
-        if (os.contains("mac")) {
+    public static Path userFolder(Map<String, String> environment, OperatingSystem os, Path userHome) {
+
+        if (os == OperatingSystem.MAC) {
             return userHome.resolve("Library").resolve("Application Support").resolve("e3fx");
         }
-        if (os.contains("win")) {
+        if (os.isWindows()) {
             String appData = environment.get("APPDATA");
             return appData == null || appData.isBlank() ? userHome.resolve("e3fx") : Path.of(appData, "e3fx");
         }

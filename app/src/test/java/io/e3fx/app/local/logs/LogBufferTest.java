@@ -2,6 +2,7 @@ package io.e3fx.app.local.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,8 @@ class LogBufferTest {
     @Test
     void selectsFileManagerByPlatform() {
         Path folder = Path.of("logs");
-        assertThat(FileManager.command("Linux", folder)).containsExactly("xdg-open", "logs");
-        assertThat(FileManager.command("Mac OS X", folder)).containsExactly("open", "logs");
-        assertThat(FileManager.command("Windows 11", folder)).containsExactly("explorer", "logs");
+        assertThat(FileManager.command(OperatingSystem.LINUX, folder)).containsExactly("xdg-open", "logs");
+        assertThat(FileManager.command(OperatingSystem.MAC, folder)).containsExactly("open", "logs");
+        assertThat(FileManager.command(OperatingSystem.WINDOWS, folder)).containsExactly("explorer", "logs");
     }
 }

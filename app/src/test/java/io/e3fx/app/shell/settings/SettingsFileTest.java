@@ -14,6 +14,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -299,10 +300,11 @@ class SettingsFileTest {
     @Test
     void usesPlatformSettingsFolder() {
         Path home = Path.of("/home/u");
-        assertThat(SettingsFile.userFolder(Map.of(), "Linux", home)).isEqualTo(home.resolve(".config/e3fx"));
-        assertThat(SettingsFile.userFolder(Map.of("XDG_CONFIG_HOME", "/c"), "Linux", home))
+        assertThat(SettingsFile.userFolder(Map.of(), OperatingSystem.LINUX, home))
+                .isEqualTo(home.resolve(".config/e3fx"));
+        assertThat(SettingsFile.userFolder(Map.of("XDG_CONFIG_HOME", "/c"), OperatingSystem.LINUX, home))
                 .isEqualTo(Path.of("/c/e3fx"));
-        assertThat(SettingsFile.userFolder(Map.of(), "Mac OS X", home))
+        assertThat(SettingsFile.userFolder(Map.of(), OperatingSystem.MAC, home))
                 .isEqualTo(home.resolve("Library/Application Support/e3fx"));
     }
 

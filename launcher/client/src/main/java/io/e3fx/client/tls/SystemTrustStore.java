@@ -1,5 +1,6 @@
 package io.e3fx.client.tls;
 
+import io.e3fx.os.OperatingSystem;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 
 /** The CAs that the operating system trusts. These include corporate CAs that Java's trust store lacks. Stateless. */
 final class SystemTrustStore {
@@ -24,29 +24,35 @@ final class SystemTrustStore {
 
     private SystemTrustStore() {}
 
-    /** Returns the CA certificates; empty if the system has no known trust store. */
-    static List<Certificate> certificates() {
-        String os = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
+    /**
+     * Returns the CA certificates; empty if the system has no known trust store.
+     *
+     * @throws IOException if the trust store of Windows or macOS cannot be read
+     */
+    static List<Certificate> certificates(OperatingSystem os) throws IOException {
+        return switch (os) {
+            case WINDOWS -> ofStores("Windows-ROOT");
+            // Apple's roots, and the CAs that the user or their company added.
+            case MAC -> ofStores("KeychainStore-ROOT", "KeychainStore");
+            case LINUX -> ofBundle();
+        };
+    }
+
+    private static List<Certificate> ofBundle() {
         try {
-            if (os.contains("win")) {
-                return ofStores("Windows-ROOT");
-            }
-            if (os.contains("mac")) {
-                // Apple's roots, and the CAs that the user or their company added.
-                return ofStores("KeychainStore-ROOT", "KeychainStore");
-            }
             for (Path file : FILES) {
                 if (Files.isReadable(file)) {
                     return List.copyOf(Pem.certificates(file));
                 }
             }
-        } catch (IOException _) {
-            // Fall back to Java's own CAs.
+        } catch (IOException e) {
+            warn(e.toString());
         }
         return List.of();
     }
 
-    private static List<Certificate> ofStores(String... types) {
+    private static List<Certificate> ofStores(String... types) throws IOException {
+        List<String> failures = new ArrayList<>();
         List<Certificate> certificates = new ArrayList<>();
         for (String type : types) {
             try {
@@ -57,10 +63,22 @@ final class SystemTrustStore {
                         certificates.add(store.getCertificate(alias));
                     }
                 }
-            } catch (IOException | GeneralSecurityException _) {
+            } catch (IOException | GeneralSecurityException e) {
                 // An unreadable store must not hide the others.
+                failures.add(e.getMessage()
+                        + (type.startsWith("Windows") ? "; Java needs the module jdk.crypto.mscapi" : ""));
             }
         }
+        if (failures.size() == types.length) {
+            throw new IOException(
+                    "cannot read the system's CA certificates (" + failures.getFirst() + "): specify a CA file");
+        }
+        failures.forEach(SystemTrustStore::warn);
         return certificates;
+    }
+
+    private static void warn(String failure) {
+        System.getLogger(SystemTrustStore.class.getName())
+                .log(System.Logger.Level.WARNING, "cannot read some of the system's CA certificates: " + failure);
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.client.tls;
 
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.os.OperatingSystem;
 import io.e3fx.pem.Pem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -230,7 +231,7 @@ public record TlsFiles(
             trusted.addAll(certificates(trustedCa.get()));
         } else {
             trusted.addAll(ofJava());
-            trusted.addAll(SystemTrustStore.certificates());
+            trusted.addAll(SystemTrustStore.certificates(OperatingSystem.current()));
         }
         KeyStore store = emptyStore();
         for (int i = 0; i < trusted.size(); i++) {

@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +64,9 @@ public final class EjectCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--format"},
             paramLabel = "FORMAT",
-            defaultValue = "sh",
-            description = "sh, powershell, procfile, compose or systemd (default: sh).")
-    private Ejection.Format format = Ejection.Format.SH;
+            description = "sh, powershell, procfile, compose or systemd (default: sh, or powershell on Windows).")
+    private Ejection.Format format =
+            OperatingSystem.current().isWindows() ? Ejection.Format.POWERSHELL : Ejection.Format.SH;
 
     @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Include only these members.")
     private List<String> members = new ArrayList<>();

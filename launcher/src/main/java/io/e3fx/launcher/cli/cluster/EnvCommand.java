@@ -5,19 +5,19 @@ import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
-import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -44,7 +44,8 @@ import picocli.CommandLine.Option;
             "  eval \"$(e3fx env demo --api 3)\"",
             "  eval \"$(e3fx env --unset)\"",
             "  e3fx env --shell fish | source",
-            "  e3fx env --shell powershell | Out-String | Invoke-Expression"
+            "  e3fx env --shell powershell | Out-String | Invoke-Expression",
+            "  for /f \"delims=\" %%i in ('e3fx env --shell cmd') do @%%i"
         })
 public final class EnvCommand implements Callable<Integer> {
 
@@ -56,12 +57,6 @@ public final class EnvCommand implements Callable<Integer> {
      */
     private static final String EXPORTED = "E3FX_EXPORTED";
 
-    private enum Shell {
-        SH,
-        FISH,
-        POWERSHELL
-    }
-
     private final CommandContext context;
 
     @Mixin
@@ -70,7 +65,7 @@ public final class EnvCommand implements Callable<Integer> {
     @Option(
             names = {"-s", "--shell"},
             paramLabel = "SHELL",
-            description = "sh, fish or powershell (default: detected from $SHELL).")
+            description = "sh, fish, powershell or cmd (default: the current shell).")
     private Optional<Shell> shell = Optional.empty();
 
     @Option(
@@ -93,10 +88,10 @@ public final class EnvCommand implements Callable<Integer> {
         if (api.isPresent() && api.get() != 2 && api.get() != 3) {
             throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api.get());
         }
-        Shell language = shell.orElseGet(this::detectShell);
+        Shell language = shell.orElseGet(() -> Shell.detect(context.environment(), OperatingSystem.current()));
         if (unset) {
             Stream.concat(VARIABLES.stream(), stale(context.environment(), Security.NONE))
-                    .forEach(name -> context.console().out().println(unset(language, name)));
+                    .forEach(name -> context.console().out().println(language.unset(name)));
             return ExitCode.OK;
         }
         KnownCluster known = context.existing(cluster.name());
@@ -110,11 +105,11 @@ public final class EnvCommand implements Callable<Integer> {
         }
         Security security = status.layout().settings().security();
         stale(context.environment(), security)
-                .forEach(name -> context.console().out().println(unset(language, name)));
+                .forEach(name -> context.console().out().println(language.unset(name)));
         // Default to v3 with TLS or auth: a v3 etcdctl warns about v2 variables and prints their values, including the
         // password.
         variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
-                .forEach((name, value) -> context.console().out().println(set(language, name, value)));
+                .forEach((name, value) -> context.console().out().println(language.set(name, value)));
         return ExitCode.OK;
     }
 
@@ -146,31 +141,5 @@ public final class EnvCommand implements Callable<Integer> {
                 .filter(name -> name.matches("ETCDCTL_\\w+"));
         return Stream.concat(exported, next.auth() ? Stream.of(EXPORTED, "ETCDCTL_PASSWORD") : Stream.of(EXPORTED))
                 .filter(environment::containsKey);
-    }
-
-    private Shell detectShell() {
-        String program = context.environment().getOrDefault("SHELL", "").toLowerCase(Locale.ROOT);
-        if (program.endsWith("fish")) {
-            return Shell.FISH;
-        }
-        boolean isPowershell = program.endsWith("pwsh")
-                || (program.isEmpty() && context.environment().containsKey("PSModulePath"));
-        return isPowershell ? Shell.POWERSHELL : Shell.SH;
-    }
-
-    private static String set(Shell language, String name, String value) {
-        return switch (language) {
-            case SH -> "export " + name + "=" + Quoting.sh(value);
-            case FISH -> "set -gx " + name + " " + Quoting.fish(value);
-            case POWERSHELL -> "$Env:" + name + " = " + Quoting.powershell(value);
-        };
-    }
-
-    private static String unset(Shell language, String name) {
-        return switch (language) {
-            case SH -> "unset " + name;
-            case FISH -> "set -e " + name;
-            case POWERSHELL -> "Remove-Item -ErrorAction Ignore Env:" + name;
-        };
     }
 }

@@ -4,7 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.command.CommandContext;
-import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
@@ -23,6 +23,7 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.os.OperatingSystem;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -33,7 +34,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The output of {@code e3fx up}: the startup progress, usage examples, and then one line per event. The progress is
@@ -56,6 +57,7 @@ public final class UpReport implements ClusterListener {
     }
 
     private final Console console;
+    private final Shell shell;
     private final AnsiColours colours;
     private final boolean isInPlace;
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -73,6 +75,7 @@ public final class UpReport implements ClusterListener {
 
     UpReport(CommandContext context) {
         this.console = context.console();
+        this.shell = Shell.detect(context.environment(), OperatingSystem.current());
         this.colours = context.colours();
         this.isInPlace = AnsiColours.canMove(console, context.environment());
         this.redrawn = new RedrawnLines(console.out());
@@ -179,7 +182,7 @@ public final class UpReport implements ClusterListener {
         lines.add("To start a member manually:");
         for (MemberLayout member : members) {
             lines.add("  # " + member.name());
-            lines.add("  " + cluster.command(member.name()).shellLine());
+            lines.add("  " + shell.line(cluster.command(member.name()).arguments()));
         }
         lines.add("");
         for (MemberLayout member : members) {
@@ -195,8 +198,8 @@ public final class UpReport implements ClusterListener {
             LocalAccess access = cluster.layout().access();
             lines.addAll(
                     access.security().equals(Security.NONE)
-                            ? examples(cluster.endpoints())
-                            : examples(cluster.endpoints().getFirst(), access));
+                            ? examples(cluster.endpoints(), shell, OperatingSystem.current())
+                            : examples(cluster.endpoints().getFirst(), access, OperatingSystem.current()));
         } else {
             lines.add(quorum.get().message());
         }
@@ -209,7 +212,7 @@ public final class UpReport implements ClusterListener {
                                 + nextCommands(cluster.layout());
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
-        console.out().println(String.join(System.lineSeparator(), lines));
+        console.out().println(String.join("\n", lines));
         isServing = true;
     }
 
@@ -283,34 +286,46 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Returns example commands: v3 writes with etcdctl and curl, then v2 requests that each use a different member. */
-    public static List<String> examples(List<Endpoint> endpoints) {
+    public static List<String> examples(List<Endpoint> endpoints, Shell shell, OperatingSystem os) {
+        // In Windows PowerShell, "curl" without the extension is an alias of Invoke-WebRequest.
+        String curl = os.executable("curl");
         String first = endpoints.getFirst().toString();
         String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
         return List.of(
-                "  ETCDCTL_API=3 etcdctl" + where + " put foo \"Hello foo\"",
-                "  curl " + first + v3Put(),
-                "  curl -L " + first + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
-                "  curl -L " + endpoints.get(1 % endpoints.size()) + "/v2/keys/foo",
-                "  curl -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
+                "  " + shell.withVariable("ETCDCTL_API", "3", "etcdctl" + where + " put foo \"Hello foo\""),
+                v3Put(shell, List.of(curl), endpoints.getFirst()),
+                "  " + curl + " -L " + first + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
+                "  " + curl + " -L " + endpoints.get(1 % endpoints.size()) + "/v2/keys/foo",
+                "  " + curl + " -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
     }
 
     /** Returns example commands for a cluster with TLS or auth. No command contains the password. */
-    private static List<String> examples(Endpoint member, LocalAccess access) {
+    private List<String> examples(Endpoint member, LocalAccess access, OperatingSystem os) {
         String env =
                 ClusterName.commandLine("env", String.valueOf(access.folder().getFileName()));
-        String curl = access.curlOptions().stream()
-                .map(Quoting::sh)
-                .collect(Collectors.joining(" ", "  curl ", " " + member));
-        return List.of(
-                "  eval \"$(" + env + " --api 3)\"",
-                "  etcdctl put foo \"Hello foo\"",
-                curl + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
-                // With auth, omit the v3 curl example, which would need a second request to get a token.
-                access.security().auth() ? "The password of root is in " + access.passwordFile() : curl + v3Put());
+        List<String> lines =
+                new ArrayList<>(List.of("  " + shell.evaluate(env + " --api 3"), "  etcdctl put foo \"Hello foo\""));
+        List<String> curl = new ArrayList<>(access.curlOptions());
+        curl.addFirst(os.executable("curl"));
+        // The curl that comes with Windows cannot read a client certificate in PEM format.
+        boolean canUseCurl = !os.isWindows() || !access.security().tls();
+        if (canUseCurl) {
+            lines.add("  " + shell.line(curl) + " " + member + "/v2/keys/foo -XPUT -d value=\"Hello foo\"");
+        }
+        // With auth, omit the v3 curl example, which would need a second request to get a token.
+        if (access.security().auth()) {
+            lines.add("The password of root is in " + access.passwordFile());
+        } else if (canUseCurl) {
+            lines.add(v3Put(shell, curl, member));
+        }
+        return lines;
     }
 
-    private static String v3Put() {
-        return "/v3/kv/put -d '{\"key\":\"" + base64("foo") + "\",\"value\":\"" + base64("Hello foo") + "\"}'";
+    private static String v3Put(Shell shell, List<String> curl, Endpoint member) {
+        String body = "{\"key\":\"" + base64("foo") + "\",\"value\":\"" + base64("Hello foo") + "\"}";
+        return "  "
+                + shell.line(Stream.concat(curl.stream(), Stream.of(member + "/v3/kv/put", "-d", body))
+                        .toList());
     }
 
     private static String base64(String text) {

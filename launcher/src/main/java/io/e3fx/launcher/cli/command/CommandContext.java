@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.os.OperatingSystem;
 import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
@@ -25,7 +26,7 @@ public record CommandContext(Console console, Map<String, String> environment, C
 
     public static CommandContext of(Console console, Map<String, String> environment) {
         ClusterHome home =
-                ClusterHome.of(environment, System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
+                ClusterHome.of(environment, OperatingSystem.current(), Path.of(System.getProperty("user.home")));
         return new CommandContext(console, environment, home);
     }
 

@@ -4,6 +4,7 @@ import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.WindowsCommandLine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -102,7 +103,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         for (MemberLayout member : members) {
             List<String> command = command(member);
             String arguments =
-                    command.stream().skip(1).map(Quoting::windowsArgument).collect(Collectors.joining(" "));
+                    command.stream().skip(1).map(WindowsCommandLine::quote).collect(Collectors.joining(" "));
             lines.add("# " + member.name() + ", " + member.endpoint());
             lines.add("$members += Start-Process -PassThru -NoNewWindow -FilePath "
                     + Quoting.powershell(command.getFirst())

@@ -40,26 +40,6 @@ public final class Quoting {
         return expression.contains("[char]") ? "(" + expression + ")" : expression;
     }
 
-    /** Quotes a word according to the rules by which Windows programs parse their command line. */
-    static String windowsArgument(String word) {
-        if (PLAIN.matcher(word).matches()) {
-            return word;
-        }
-        StringBuilder quoted = new StringBuilder("\"");
-        int backslashes = 0;
-        for (int i = 0; i < word.length(); i++) {
-            char c = word.charAt(i);
-            if (c == '\\') {
-                backslashes++;
-                continue;
-            }
-            quoted.append("\\".repeat(c == '"' ? 2 * backslashes + 1 : backslashes))
-                    .append(c);
-            backslashes = 0;
-        }
-        return quoted.append("\\".repeat(2 * backslashes)).append('"').toString();
-    }
-
     /** Quotes a word for a Docker Compose file, which interpolates variables even inside quotes. */
     static String yaml(String word) {
         return "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "$$") + "\"";

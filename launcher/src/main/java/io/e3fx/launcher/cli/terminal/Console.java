@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.terminal;
 
+import io.e3fx.os.UserCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -43,8 +44,8 @@ public final class Console {
     public static Console ofProcess() {
         return new Console(
                 System.in,
-                new PrintStream(System.out, true, StandardCharsets.UTF_8),
-                new PrintStream(System.err, true, StandardCharsets.UTF_8),
+                new LineFeedStream(System.out),
+                new LineFeedStream(System.err),
                 true,
                 Optional.ofNullable(System.console())
                         .filter(java.io.Console::isTerminal)
@@ -127,7 +128,7 @@ public final class Console {
             builder.redirectOutput(ProcessBuilder.Redirect.INHERIT);
             builder.redirectError(ProcessBuilder.Redirect.INHERIT);
         }
-        Process process = builder.start();
+        Process process = UserCommand.start(builder);
         process.getOutputStream().close();
         if (!ofProcess) {
             Thread.ofVirtual().start(() -> copy(process.getInputStream(), out));

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.os.OperatingSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -161,7 +162,7 @@ public final class MachineCheck {
     }
 
     private static MachineFinding openFiles() {
-        if (NodeRuntime.isWindows()) {
+        if (OperatingSystem.current().isWindows()) {
             return MachineFinding.ok("open files", "this system sets no limit");
         }
         try {

@@ -1,11 +1,13 @@
 package io.e3fx.launcher.cluster.process;
 
+import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shields a child process from the signals of this process's terminal. */
+/** Shields a child process from the signals of this process's terminal, and stops it. */
 public final class DetachedProcess {
     /** Replaces setsid on systems such as macOS. Signals that the shell ignores stay ignored in the JVM it execs. */
     static final List<String> IGNORING_SIGNALS =
@@ -15,9 +17,32 @@ public final class DetachedProcess {
 
     /** Returns a command prefix that executes the command under the same PID. Empty on Windows. */
     public static List<String> commandPrefix() {
+        if (OperatingSystem.current().isWindows()) {
+            // Java gives a child with redirected streams its own hidden console.
+            return List.of();
+        }
         return Stream.of(List.of("/usr/bin/setsid"), IGNORING_SIGNALS)
                 .filter(words -> Files.isExecutable(Path.of(words.getFirst())))
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /**
+     * Asks a member to stop gracefully, whether or not it is detached. Windows has no SIGTERM, so there the request is a
+     * file, which the member looks for once its standard input is closed.
+     */
+    public static void requestStop(ProcessHandle member, Path detachedMarker) {
+        if (member.supportsNormalTermination()) {
+            member.destroy();
+            return;
+        }
+        Path request = detachedMarker.resolveSibling("stop-" + member.pid());
+        try {
+            Files.write(request, new byte[0]);
+            // A leftover request would stop a later member with the same PID.
+            var _ = member.onExit().thenApply(_ -> request.toFile().delete());
+        } catch (IOException _) {
+            member.destroyForcibly();
+        }
     }
 }

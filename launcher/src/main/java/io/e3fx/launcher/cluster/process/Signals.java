@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cluster.process;
 
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.os.OperatingSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Sends SIGSTOP and SIGCONT, for which Java has no API. */
@@ -20,7 +20,7 @@ public final class Signals {
     private Signals() {}
 
     static boolean canPause() {
-        return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("win");
+        return !OperatingSystem.current().isWindows();
     }
 
     /** Suspends a process until {@link #resume}. On Linux, waits up to 5 s for its threads to stop. */

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.eject;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.os.WindowsCommandLine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ class QuotingTest {
 
     @Test
     void windowsArgumentsRoundTrip() {
-        String line = WORDS.stream().map(Quoting::windowsArgument).collect(Collectors.joining(" "));
+        String line = WORDS.stream().map(WindowsCommandLine::quote).collect(Collectors.joining(" "));
 
         assertThat(windowsArguments(line)).isEqualTo(WORDS);
     }

@@ -75,7 +75,7 @@ final class V3AuthCommands {
         session.output()
                 .doneWithoutFields(
                         response,
-                        "Authentication Status: %s%nAuthRevision: %s"
+                        "Authentication Status: %s\nAuthRevision: %s"
                                 .formatted(response.getEnabled(), response.getAuthRevision()));
     }
 

@@ -1,0 +1,38 @@
+package io.e3fx.app.copyas;
+
+import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.os.OperatingSystem;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Translates the POSIX commands that the app generates into PowerShell on Windows. */
+public final class NativeSyntax {
+
+    private NativeSyntax() {}
+
+    /** Translates a single command. A script of several steps gets a comment that names the shell it needs. */
+    public static String of(String posix, OperatingSystem os) {
+        if (!os.isWindows()) {
+            return posix;
+        }
+        try {
+            ShellWords.Command command = ShellWords.split(posix);
+            if (!command.isRedirected()) {
+                return powershell(new ArrayList<>(command.words()));
+            }
+        } catch (ShellWords.UnsupportedSyntaxException _) {
+            // The script has several steps.
+        }
+        return "# Run in a POSIX shell, such as bash\n" + posix;
+    }
+
+    private static String powershell(List<String> words) {
+        String[] first = words.removeFirst().split("=", 2);
+        if (first.length == 2) {
+            return Shell.POWERSHELL.withVariable(first[0], first[1], powershell(words));
+        }
+        // In Windows PowerShell, "curl" is an alias of Invoke-WebRequest.
+        words.addFirst(first[0].equals("curl") ? "curl.exe" : first[0]);
+        return Shell.POWERSHELL.line(words);
+    }
+}

@@ -1,0 +1,70 @@
+package io.e3fx.os;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Recovers this process's original arguments. In an ASCII locale, as in most containers, Java decodes each non-ASCII
+ * byte as U+FFFD, so a value such as {@code é} would be stored as two replacement characters. On Windows,
+ * Java replaces the characters that the ANSI code page lacks, and expands wildcards.
+ */
+public final class ProcessArguments {
+
+    private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
+    private static final String REPLACEMENT = "\ufffd";
+
+    private ProcessArguments() {}
+
+    /** Returns the original form of the arguments that Java passed to the main class. */
+    public static String[] of(Class<?> main, String[] arguments) {
+        if (!OperatingSystem.current().isWindows()) {
+            return readable(List.of(arguments)).toArray(new String[0]);
+        }
+        // Another program, such as a training run, may call the main method with arguments of its own.
+        if (!System.getProperty("sun.java.command", "").startsWith(main.getName() + " ")) {
+            return arguments;
+        }
+        boolean isPackaged = System.getProperty("jpackage.app-path") != null;
+        return ofWindows(WindowsCommandLine.ofThisProcess(), main.getName(), isPackaged, List.of(arguments))
+                .toArray(new String[0]);
+    }
+
+    /** Returns the words after the main class, or after the program if that is a launcher made by jpackage. */
+    static List<String> ofWindows(String commandLine, String mainClass, boolean isPackaged, List<String> fallback) {
+        List<String> words = WindowsCommandLine.split(commandLine);
+        int main = isPackaged ? 0 : words.indexOf(mainClass);
+        return main < 0 ? fallback : words.subList(main + 1, words.size());
+    }
+
+    /** Returns the arguments, read again from {@code /proc} if Java failed to decode any of them. */
+    static List<String> readable(List<String> arguments) {
+        if (arguments.stream().noneMatch(argument -> argument.contains(REPLACEMENT))) {
+            return arguments;
+        }
+        try {
+            return last(Files.readString(COMMAND_LINE, StandardCharsets.ISO_8859_1), arguments);
+        } catch (IOException e) {
+            return arguments;
+        }
+    }
+
+    /**
+     * Returns as many trailing words of the command line as there are arguments, decoded as UTF-8.
+     *
+     * @param commandLine NUL-terminated words, with one char per byte
+     */
+    static List<String> last(String commandLine, List<String> arguments) {
+        List<String> all = Arrays.asList(commandLine.split("\0", -1));
+        int end = all.size() - 1;
+        if (end < arguments.size()) {
+            return arguments;
+        }
+        return all.subList(end - arguments.size(), end).stream()
+                .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .toList();
+    }
+}

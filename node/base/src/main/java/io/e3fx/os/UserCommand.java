@@ -1,0 +1,90 @@
+package io.e3fx.os;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Starts a program that the user named. On Windows, Java alone finds only {@code .exe} files, drops the quotes inside an
+ * argument, and lets cmd.exe interpret the arguments of a batch file.
+ */
+public final class UserCommand {
+
+    /** cmd.exe has no escape for a quoted percent sign, but does not expand one that comes from a variable. */
+    private static final String PERCENT_VARIABLE = "E3FX_PERCENT";
+
+    private UserCommand() {}
+
+    /** Starts the builder's command. May modify the builder. */
+    public static Process start(ProcessBuilder builder) throws IOException {
+        if (OperatingSystem.current().isWindows()) {
+            builder.command(forWindows(builder.command(), builder.environment(), file -> new File(file).isFile()));
+        }
+        return builder.start();
+    }
+
+    /** Returns words that Java passes on unchanged, and adds the variables that they need to the environment. */
+    static List<String> forWindows(List<String> command, Map<String, String> environment, Predicate<String> isFile)
+            throws IOException {
+        List<String> words = new ArrayList<>(command);
+        // Windows has no env program.
+        if (words.size() > 2 && words.getFirst().equals("env") && !words.get(1).startsWith("-")) {
+            words.removeFirst();
+            while (words.size() > 1 && words.getFirst().matches("(?s)\\w+=.*")) {
+                String[] assignment = words.removeFirst().split("=", 2);
+                environment.keySet().removeIf(assignment[0]::equalsIgnoreCase);
+                environment.put(assignment[0], assignment[1]);
+            }
+        }
+        Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        variables.putAll(environment);
+        String program = find(words.removeFirst().replace('/', '\\'), variables, isFile);
+        // Windows ignores dots and spaces at the end of a file name.
+        if (!program.matches("(?i).*\\.(cmd|bat)[. ]*")) {
+            // Java quotes a word with spaces correctly. Needless quotes would change the meaning of "cmd /c a && b".
+            words.replaceAll(word -> word.contains("\"") ? WindowsCommandLine.quote(word) : word);
+            words.addFirst(program);
+            return words;
+        }
+        words.addFirst(program);
+        String line = words.stream().map(UserCommand::quoteForBatch).collect(Collectors.joining(" "));
+        if (line.contains("\n") || line.contains("\r")) {
+            throw new IOException("cannot pass an argument with a line break to the batch file " + program);
+        }
+        environment.put(PERCENT_VARIABLE, "%");
+        return List.of(variables.getOrDefault("ComSpec", "cmd.exe"), "/d", "/v:off", "/s", "/c", '"' + line + '"');
+    }
+
+    /** Searches as cmd.exe does. Returns the name itself if there is no such program. */
+    private static String find(String name, Map<String, String> variables, Predicate<String> isFile) {
+        boolean isPath = name.contains("\\") || name.contains(":");
+        String first = variables.containsKey("NoDefaultCurrentDirectoryInExePath") ? "" : ".;";
+        Stream<String> stems = isPath
+                ? Stream.of(name)
+                : Arrays.stream((first + variables.getOrDefault("PATH", ""))
+                                .replace("\"", "")
+                                .split(";"))
+                        .filter(folder -> !folder.isEmpty())
+                        .map(folder -> folder + (folder.endsWith("\\") ? "" : "\\") + name);
+        List<String> extensions = List.of((";" + variables.getOrDefault("PATHEXT", ".COM;.EXE;.BAT;.CMD")).split(";"));
+        return stems.flatMap(stem -> extensions.stream().map(stem::concat))
+                .filter(file -> file.matches("(?i).*\\.(com|exe|bat|cmd)"))
+                .filter(isFile)
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Doubles inner quotes, so that cmd.exe sees all other characters as quoted, also after expanding {@code %*}. */
+    private static String quoteForBatch(String word) {
+        return word.matches("[\\w@+:./\\\\-]+")
+                ? word
+                : WindowsCommandLine.enclose(word, "\"\"").replace("%", "%" + PERCENT_VARIABLE + "%");
+    }
+}

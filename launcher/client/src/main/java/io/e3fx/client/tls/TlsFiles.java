@@ -1,5 +1,6 @@
 package io.e3fx.client.tls;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.os.OperatingSystem;
 import io.e3fx.pem.Pem;
@@ -220,6 +221,11 @@ public record TlsFiles(
         } catch (GeneralSecurityException _) {
             return true;
         }
+    }
+
+    /** Whether a client needs {@link #context}. Java's default context does not trust the system's CAs. */
+    public boolean isNeededFor(List<Endpoint> endpoints) {
+        return isConfigured() || endpoints.stream().anyMatch(Endpoint::isSecure);
     }
 
     private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {

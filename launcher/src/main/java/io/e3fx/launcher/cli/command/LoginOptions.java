@@ -4,10 +4,12 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -45,15 +47,16 @@ public final class LoginOptions {
     }
 
     /** Reads the TLS files, and prompts for a missing password. */
-    public ClientOptions clientOptions(Duration timeout) throws IOException {
-        return clientOptions(timeout, Optional.empty());
+    public ClientOptions clientOptions(List<Endpoint> members, Duration timeout) throws IOException {
+        return clientOptions(members, timeout, Optional.empty());
     }
 
     /**
      * Builds the client options. A local cluster's own certificates and password take precedence over the
      * {@code ETCDCTL_*} variables, which may belong to another cluster.
      */
-    ClientOptions clientOptions(Duration timeout, Optional<LocalAccess> local) throws IOException {
+    ClientOptions clientOptions(List<Endpoint> members, Duration timeout, Optional<LocalAccess> local)
+            throws IOException {
         ClientLimits limits = ClientLimits.defaults();
         ClientOptions options =
                 ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
@@ -61,7 +64,7 @@ public final class LoginOptions {
                 .filter(TlsFiles::isConfigured)
                 .map(this::overriding)
                 .orElseGet(this::tlsFiles);
-        if (files.isConfigured()) {
+        if (files.isNeededFor(members)) {
             options = options.withTls(files.context()).withCertificateUser(files.commonName(""));
         }
         if (user.isEmpty() && local.isPresent() && local.get().security().auth()) {

@@ -81,21 +81,22 @@ public final class TargetOptions {
             if (cluster.isPresent()) {
                 throw invalid("specify only one of a local cluster and --endpoints");
             }
-            return new Target(endpoints.get(), parse(endpoints.get()), options(Optional.empty()));
+            return target(endpoints.get(), parse(endpoints.get()), Optional.empty());
         }
         KnownCluster known = context.existing(cluster);
         ClusterStatus status = known.readStatus();
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        return new Target(
+        return target(
                 "cluster '" + known.name() + "'",
                 status.layout().endpoints(),
-                options(Optional.of(status.layout().access())));
+                Optional.of(status.layout().access()));
     }
 
-    private ClientOptions options(Optional<LocalAccess> local) throws IOException {
-        return login.clientOptions(timeout, local).withSeparator(separator);
+    private Target target(String name, List<Endpoint> members, Optional<LocalAccess> local) throws IOException {
+        return new Target(
+                name, members, login.clientOptions(members, timeout, local).withSeparator(separator));
     }
 
     private List<Endpoint> parse(String urls) {

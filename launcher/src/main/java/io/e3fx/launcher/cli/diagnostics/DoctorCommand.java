@@ -126,7 +126,7 @@ public final class DoctorCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
-        ClientOptions options = login.clientOptions(Duration.ofSeconds(5));
+        ClientOptions options = login.clientOptions(members, Duration.ofSeconds(5));
         Optional<Validity> certificate = login.tlsFiles().clientCertificate("").map(Validity::of);
         if (context.console().isTerminal()) {
             context.console().err().println("Observing the cluster for " + window.toSeconds() + " s...");

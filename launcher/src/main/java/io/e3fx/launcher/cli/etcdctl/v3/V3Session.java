@@ -94,7 +94,8 @@ final class V3Session implements AutoCloseable {
     /** Connects on first use. The login is a separate step, because a rejected login has its own exit status. */
     private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
-            client = new V3Client(endpoints().stream().map(this::parse).toList(), options());
+            List<Endpoint> members = endpoints().stream().map(this::parse).toList();
+            client = new V3Client(members, options(members));
             try {
                 client.calls().logIn();
             } catch (RejectedException e) {
@@ -104,11 +105,11 @@ final class V3Session implements AutoCloseable {
         return client.calls();
     }
 
-    private ClientOptions options() throws V3CommandException {
+    private ClientOptions options(List<Endpoint> members) throws V3CommandException {
         ClientOptions options = ClientOptions.defaults().asEtcdctl().withLimits(limits());
         try {
             TlsFiles files = tlsFiles();
-            if (files.isConfigured()) {
+            if (files.isNeededFor(members)) {
                 options = options.withTls(files.context());
             }
             String user = arguments.text(V3Flag.USER);

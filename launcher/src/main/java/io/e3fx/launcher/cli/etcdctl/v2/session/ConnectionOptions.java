@@ -145,7 +145,7 @@ public final class ConnectionOptions {
                 .asEtcdctl()
                 .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
         TlsFiles files = tlsFiles();
-        if (files.isConfigured()) {
+        if (files.isNeededFor(endpoints())) {
             options = options.withTls(files.context());
         }
         Optional<String> user = present(username, "ETCDCTL_USERNAME");

@@ -25,7 +25,9 @@ public final class ProcessArguments {
             return readable(List.of(arguments)).toArray(new String[0]);
         }
         // Another program, such as a training run, may call the main method with arguments of its own.
-        if (!System.getProperty("sun.java.command", "").startsWith(main.getName() + " ")) {
+        String command = System.getProperty("sun.java.command", "");
+        boolean isJar = command.startsWith(System.getProperty("java.class.path") + " ");
+        if (!isJar && !command.startsWith(main.getName() + " ")) {
             return arguments;
         }
         boolean isPackaged = System.getProperty("jpackage.app-path") != null;
@@ -33,11 +35,17 @@ public final class ProcessArguments {
                 .toArray(new String[0]);
     }
 
-    /** Returns the words after the main class, or after the program if that is a launcher made by jpackage. */
+    /** Returns the words after the main class or jar, or after the program if that is a launcher made by jpackage. */
     static List<String> ofWindows(String commandLine, String mainClass, boolean isPackaged, List<String> fallback) {
         List<String> words = WindowsCommandLine.split(commandLine);
-        int main = isPackaged ? 0 : words.indexOf(mainClass);
-        return main < 0 ? fallback : words.subList(main + 1, words.size());
+        for (int i = 0; i < words.size(); i++) {
+            if (isPackaged
+                    || words.get(i).equals(mainClass)
+                    || (i > 0 && words.get(i - 1).equals("-jar"))) {
+                return words.subList(i + 1, words.size());
+            }
+        }
+        return fallback;
     }
 
     /** Returns the arguments, read again from {@code /proc} if Java failed to decode any of them. */

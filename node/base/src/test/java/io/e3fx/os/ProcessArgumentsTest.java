@@ -40,6 +40,10 @@ class ProcessArgumentsTest {
                 .containsExactly("é中", "*", "Main", "a b");
         assertThat(ProcessArguments.ofWindows("e3fx.exe Main 中 ", "Main", true, lossy))
                 .containsExactly("Main", "中");
+        assertThat(ProcessArguments.ofWindows("java -jar a.jar Main 中", "Main", false, lossy))
+                .containsExactly("Main", "中");
+        assertThat(ProcessArguments.ofWindows("java Main run -jar a", "Main", false, lossy))
+                .containsExactly("run", "-jar", "a");
         assertThat(ProcessArguments.ofWindows("java @file", "Main", false, lossy))
                 .isEqualTo(lossy);
     }

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.e3fx</groupId><artifactId>e3fx</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.e3fx</groupId><artifactId>e3fx</artifactId><version>1.0.0</version></parent>
   <artifactId>packaging</artifactId>
   <packaging>pom</packaging>
   <name>e3fx packaging</name>
@@ -11,7 +11,6 @@
     <layout>${project.build.directory}/e3fx/lib</layout>
     <!-- The modules that the jars require, plus service providers: elliptic curves, locale data and the zip file system. -->
     <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
-    <image.version>0.1.0</image.version>
     <image.training>--long</image.training>
   </properties>
 
@@ -173,7 +172,7 @@
                   <projectType>application</projectType>
                   <outputFormat>json</outputFormat>
                   <outputDirectory>${project.build.directory}/packages</outputDirectory>
-                  <outputName>e3fx-${image.version}.cdx</outputName>
+                  <outputName>e3fx-${project.version}.cdx</outputName>
                   <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
@@ -209,7 +208,7 @@
                   <arguments>
                     <argument>--type</argument><argument>app-image</argument>
                     <argument>--name</argument><argument>e3fx</argument>
-                    <argument>--app-version</argument><argument>${image.version}</argument>
+                    <argument>--app-version</argument><argument>${project.version}</argument>
                     <argument>--description</argument><argument>Desktop app and local clusters for etcd</argument>
                     <argument>--runtime-image</argument><argument>${project.build.directory}/runtime</argument>
                     <argument>--input</argument><argument>${project.build.directory}/image-input</argument>
@@ -269,7 +268,7 @@
         <image.java>e3fx/lib/runtime/bin/java</image.java>
         <image.node>e3fx/lib/node</image.node>
         <packages.program>${project.basedir}/linux/package</packages.program>
-        <packages.arguments>"${project.build.directory}" ${image.version}</packages.arguments>
+        <packages.arguments>"${project.build.directory}" ${project.version}</packages.arguments>
       </properties>
     </profile>
     <profile>
@@ -280,7 +279,7 @@
         <image.java>e3fx.app/Contents/runtime/Contents/Home/bin/java</image.java>
         <image.node>e3fx.app/Contents/node</image.node>
         <packages.program>jpackage</packages.program>
-        <packages.arguments>--type dmg --name e3fx --app-version ${image.version} --app-image "${project.build.directory}/image/e3fx.app" --dest "${project.build.directory}/packages"</packages.arguments>
+        <packages.arguments>--type dmg --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx.app" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>
     </profile>
     <profile>
@@ -291,7 +290,7 @@
         <image.java>e3fx/runtime/bin/java.exe</image.java>
         <image.node>e3fx/node</image.node>
         <packages.program>jpackage</packages.program>
-        <packages.arguments>--type msi --win-menu --win-dir-chooser --name e3fx --app-version ${image.version} --app-image "${project.build.directory}/image/e3fx" --dest "${project.build.directory}/packages"</packages.arguments>
+        <packages.arguments>--type msi --win-menu --win-dir-chooser --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>
     </profile>
   </profiles>

@@ -1,0 +1,157 @@
+name: Build
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # Some tests send SIGINT to child processes, which would inherit an ignored signal from the runner.
+      - run: env --default-signal=INT mvn --batch-mode verify
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-reports
+          path: "**/target/*-reports"
+
+  package:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - name: Install the build tools
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q --no-install-recommends rpm libgtk-3-0 fonts-dejavu-core
+      - run: mvn --batch-mode -Pimage -DskipTests package
+      # The Linux build writes its own checksums.
+      - name: Write the checksums
+        if: runner.os != 'Linux'
+        working-directory: packaging/target/packages
+        run: openssl dgst -sha256 -r e3fx* | tr -d '\r' | tee SHA256SUMS
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages-${{ runner.os }}
+          path: packaging/target/packages
+          if-no-files-found: error
+          compression-level: 0
+
+  # Each package is installed on a fresh machine, so it cannot depend on files of the build.
+  smoke:
+    needs: package
+    # A failed build on one system must not hide the results of the others.
+    if: ${{ !cancelled() }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-24.04, package: tar.gz }
+          - { os: ubuntu-24.04, package: deb }
+          - { os: ubuntu-24.04, package: portable }
+          - { os: macos-15, package: dmg }
+          - { os: macos-15, package: portable }
+          - { os: windows-2025, package: msi }
+          - { os: windows-2025, package: portable }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          sparse-checkout: packaging
+      - uses: actions/setup-java@v5
+        if: matrix.package == 'portable'
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/download-artifact@v8
+        with:
+          name: packages-${{ matrix.package == 'portable' && 'Linux' || runner.os }}
+          path: packages
+      - name: Verify the checksums
+        working-directory: packages
+        run: ${{ runner.os == 'macOS' && 'shasum -a 256' || 'sha256sum' }} -c SHA256SUMS
+      - name: Install a display
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q --no-install-recommends xvfb xauth libgtk-3-0 libgl1 libxtst6 libxxf86vm1
+
+      - name: Test the tar.gz
+        if: matrix.package == 'tar.gz'
+        run: |
+          tar -xzf packages/*.tar.gz -C "$RUNNER_TEMP"
+          xvfb-run -a packaging/smoke "$RUNNER_TEMP/e3fx/bin/e3fx"
+
+      - name: Test the deb
+        if: matrix.package == 'deb'
+        run: |
+          sudo apt-get install -y -q ./packages/*.deb
+          xvfb-run -a packaging/smoke e3fx
+
+      - name: Test the dmg
+        if: matrix.package == 'dmg'
+        run: |
+          hdiutil attach -nobrowse -readonly -mountpoint "$RUNNER_TEMP/dmg" packages/*.dmg
+          ditto "$RUNNER_TEMP/dmg/e3fx.app" /Applications/e3fx.app
+          codesign --verify --deep --strict /Applications/e3fx.app
+          packaging/smoke /Applications/e3fx.app/Contents/{bin,MacOS}/e3fx
+
+      - name: Install the msi
+        if: matrix.package == 'msi'
+        shell: pwsh
+        run: |
+          $msi = (Get-Item packages/*.msi).FullName
+          $installer = Start-Process msiexec -ArgumentList "/i `"$msi`" /qn /norestart /l* msi.log" -Wait -PassThru
+          if ($installer.ExitCode -ne 0) { Get-Content msi.log }
+          exit $installer.ExitCode
+      - name: Test the msi
+        if: matrix.package == 'msi'
+        run: packaging/smoke "/c/Program Files/e3fx/"{bin/e3fx.cmd,e3fx.exe}
+
+      - name: Test the portable archive
+        if: matrix.package == 'portable'
+        run: |
+          unzip -q packages/*-portable.zip -d "path with spaces"
+          case $RUNNER_OS in
+            Linux) xvfb-run -a packaging/smoke "path with spaces"/*/e3fx ;;
+            macOS) packaging/smoke "path with spaces"/*/e3fx ;;
+            Windows) packaging/smoke "path with spaces"/*/e3fx.cmd ;;
+          esac

@@ -11,7 +11,12 @@
     <layout>${project.build.directory}/e3fx/lib</layout>
     <!-- The modules that the jars require, plus service providers: elliptic curves, locale data and the zip file system. -->
     <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
+    <image.systemModules/>
     <image.training>--long</image.training>
+    <!-- Names the user's AOT caches, which must not be used with the jars of another build. -->
+    <build.id>${project.version}-${maven.build.timestamp}</build.id>
+    <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
+    <portable.skip>true</portable.skip>
   </properties>
 
   <dependencies>
@@ -65,7 +70,7 @@
 
   <profiles>
     <profile>
-      <!-- Builds the application image with a bundled runtime, and its packages, for the host platform. -->
+      <!-- Builds the application image with a bundled runtime, and its packages, for the host platform. On Linux, also the portable archive. -->
       <id>image</id>
       <dependencies>
         <!-- Includes transitive dependencies, so that they appear in the SBOM and the licence list. -->
@@ -111,7 +116,21 @@
                 <goals><goal>copy-resources</goal></goals>
                 <configuration>
                   <outputDirectory>${project.build.directory}/image-input</outputDirectory>
-                  <resources><resource><directory>${project.basedir}/../app/target/lib</directory></resource></resources>
+                  <resources>
+                    <resource><directory>${project.basedir}/../app/target/lib</directory></resource>
+                    <resource><directory>${project.basedir}/..</directory><includes><include>LICENSE</include></includes></resource>
+                    <resource><directory>${project.basedir}</directory><includes><include>start.sh</include></includes></resource>
+                    <resource><directory>${project.basedir}</directory><includes><include>build-id</include></includes><filtering>true</filtering></resource>
+                  </resources>
+                </configuration>
+              </execution>
+              <execution>
+                <id>image-command</id>
+                <phase>package</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/image-content/bin</outputDirectory>
+                  <resources><resource><directory>${image.system}</directory><includes><include>e3fx</include><include>e3fx.cmd</include></includes></resource></resources>
                 </configuration>
               </execution>
               <execution>
@@ -152,7 +171,7 @@
                 <configuration>
                   <acceptPomPackaging>true</acceptPomPackaging>
                   <sortArtifactByName>true</sortArtifactByName>
-                  <outputDirectory>${project.build.directory}/image-content</outputDirectory>
+                  <outputDirectory>${project.build.directory}/image-input</outputDirectory>
                   <thirdPartyFilename>licences.txt</thirdPartyFilename>
                   <excludedGroups>io.e3fx</excludedGroups>
                   <excludedScopes>test,provided</excludedScopes>
@@ -179,6 +198,56 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>portable-javafx</id>
+                <phase>prepare-package</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <skip>${portable.skip}</skip>
+                  <outputDirectory>${project.build.directory}/portable-javafx</outputDirectory>
+                  <artifactItems>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version><classifier>linux</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>linux</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version><classifier>linux</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version><classifier>linux-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>linux-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version><classifier>linux-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version><classifier>mac</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>mac</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version><classifier>mac</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version><classifier>mac-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>mac-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version><classifier>mac-aarch64</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version><classifier>win</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>win</classifier></artifactItem>
+                    <artifactItem><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version><classifier>win</classifier></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>portable</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <skipAssembly>${portable.skip}</skipAssembly>
+                  <descriptors><descriptor>portable/assembly.xml</descriptor></descriptors>
+                  <finalName>e3fx-${project.version}</finalName>
+                  <outputDirectory>${project.build.directory}/packages</outputDirectory>
+                  <attach>false</attach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -191,7 +260,7 @@
                   <executable>jlink</executable>
                   <arguments>
                     <argument>--module-path</argument><argument>${project.build.directory}/javafx-modules</argument>
-                    <argument>--add-modules</argument><argument>${image.modules}</argument>
+                    <argument>--add-modules</argument><argument>${image.modules}${image.systemModules}</argument>
                     <argument>--strip-debug</argument>
                     <argument>--no-header-files</argument>
                     <argument>--no-man-pages</argument>
@@ -214,34 +283,15 @@
                     <argument>--input</argument><argument>${project.build.directory}/image-input</argument>
                     <!-- Not on the app's class path, because a node runs as a separate process. -->
                     <argument>--app-content</argument><argument>${project.build.directory}/image-content/node</argument>
-                    <argument>--app-content</argument><argument>${project.build.directory}/image-content/licences.txt</argument>
                     <argument>--main-jar</argument><argument>app-${project.version}.jar</argument>
                     <argument>--main-class</argument><argument>io.e3fx.app.Main</argument>
-                    <argument>--icon</argument><argument>${project.basedir}/../icons/target/packaging/${image.icon}</argument>
-                    <argument>--java-options</argument><argument>--add-modules=javafx.controls</argument>
-                    <argument>--java-options</argument><argument>--enable-native-access=javafx.graphics,ALL-UNNAMED</argument>
-                    <argument>--java-options</argument><argument>-XX:+UseG1GC</argument>
-                    <argument>--java-options</argument><argument>-XX:MaxGCPauseMillis=50</argument>
+                    <argument>@${image.system}/jpackage.options</argument>
+                    <argument>--java-options</argument><argument>-XX:VMOptionsFile=$APPDIR/window.options</argument>
+                    <!-- The dmg and msi contain no AOT caches: a signed bundle must not change, and installing changes file times. -->
+                    <argument>--java-options</argument><argument>-De3fx.cache=${image.caches}/${build.id}-bundled</argument>
                     <argument>--java-options</argument><argument>-De3fx.node.lib=$APPDIR/../node</argument>
                     <argument>--dest</argument><argument>${project.build.directory}/image</argument>
                   </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Creates the AOT cache with the runtime that runs the nodes; a different runtime would ignore it. -->
-                <id>image-node-cache</id>
-                <phase>package</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>${project.build.directory}/image/${image.java}</executable>
-                  <arguments>
-                    <argument>-De3fx.node.lib=${project.build.directory}/image/${image.node}</argument>
-                    <argument>-cp</argument><argument>${project.basedir}/../launcher/target/lib/*</argument>
-                    <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
-                    <argument>${image.training}</argument>
-                  </arguments>
-                  <!-- 1: the training failed or timed out. Members start without a cache, only more slowly. -->
-                  <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
                 </configuration>
               </execution>
               <execution>
@@ -261,34 +311,34 @@
     <!-- These packages are not published, so the short AOT training is enough. -->
     <profile><id>ci</id><properties><image.training/></properties></profile>
     <profile>
-      <id>icon-linux</id>
+      <id>linux</id>
       <activation><os><family>unix</family><name>!mac os x</name></os></activation>
       <properties>
-        <image.icon>e3fx.png</image.icon>
-        <image.java>e3fx/lib/runtime/bin/java</image.java>
-        <image.node>e3fx/lib/node</image.node>
+        <image.system>linux</image.system>
+        <image.caches>$HOME/.cache/e3fx</image.caches>
+        <portable.skip>false</portable.skip>
         <packages.program>${project.basedir}/linux/package</packages.program>
-        <packages.arguments>"${project.build.directory}" ${project.version}</packages.arguments>
+        <packages.arguments>"${project.build.directory}" ${project.version} ${image.training}</packages.arguments>
       </properties>
     </profile>
     <profile>
-      <id>icon-mac</id>
+      <id>mac</id>
       <activation><os><family>mac</family></os></activation>
       <properties>
-        <image.icon>e3fx.icns</image.icon>
-        <image.java>e3fx.app/Contents/runtime/Contents/Home/bin/java</image.java>
-        <image.node>e3fx.app/Contents/node</image.node>
+        <image.system>mac</image.system>
+        <image.caches>$HOME/Library/Caches/e3fx</image.caches>
         <packages.program>jpackage</packages.program>
         <packages.arguments>--type dmg --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx.app" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>
     </profile>
     <profile>
-      <id>icon-windows</id>
+      <id>windows</id>
       <activation><os><family>windows</family></os></activation>
       <properties>
-        <image.icon>e3fx.ico</image.icon>
-        <image.java>e3fx/runtime/bin/java.exe</image.java>
-        <image.node>e3fx/node</image.node>
+        <image.system>windows</image.system>
+        <image.caches>$LOCALAPPDATA/e3fx/cache</image.caches>
+        <!-- Provides the system's certificate authorities. -->
+        <image.systemModules>,jdk.crypto.mscapi</image.systemModules>
         <packages.program>jpackage</packages.program>
         <packages.arguments>--type msi --win-menu --win-dir-chooser --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>

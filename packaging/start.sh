@@ -1,9 +1,73 @@
-# Starts the programs of e3fx. Sourced by ./e3fx and by the installed command, which both set $lib (the directory of the
-# jars) and $java.
+# Starts the programs of e3fx. Each e3fx script sources this file, then sets these variables and calls "start":
+#   lib          the directory that contains app and node
+#   java         the java command
+#   javafx       the JavaFX jars, unless the runtime includes them
+#   user_caches  the AOT caches, unless they are beside the jars
+#   built        the build's directory, when run from source
+javafx= user_caches= built=
+wanted_java=25
 
 fail() {
     printf 'e3fx: %s\n' "$1" >&2
     exit 1
+}
+
+# The major version of the Java in a folder; 0 if there is none. On macOS /usr has bin/java and bin/javac, but they are stubs
+# that run a JDK elsewhere, and JAVA_HOME must name that one.
+java_version() {
+    version=
+    if [ -x "$1/bin/java" ] && [ -x "$1/bin/$tool" ]; then
+        if [ -r "$1/release" ]; then
+            version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release")
+        fi
+        if [ -z "$version" ] && [ -f "$1/lib/modules" ]; then
+            version=$("$1/bin/java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')
+        fi
+    fi
+    printf '%s' "${version:-0}"
+}
+
+# The installation that contains the java command in the PATH.
+java_of_path() {
+    found=$(command -v java) || return 0
+    found=$(readlink -f "$found" 2>/dev/null) || return 0
+    dirname "$(dirname "$found")"
+}
+
+java_property() {
+    "$1" -XshowSettings:properties -version 2>&1 | sed -n "s/^ *$2 = //p"
+}
+
+# find_java TOOL NAME: sets java_home and java from the first installation that is new enough and has the tool.
+find_java() {
+    tool=$1
+    for candidate in "${JAVA_HOME:-}" "$(java_of_path)" \
+        "$(/usr/libexec/java_home -v "$wanted_java+" 2>/dev/null)" \
+        /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* \
+        "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.local/share/mise/installs/java/* \
+        /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
+        /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /opt/* /opt/*/*; do
+        if [ -n "$candidate" ] && [ "$(java_version "$candidate")" -ge "$wanted_java" ]; then
+            java_home=$candidate java=$candidate/bin/java
+            return 0
+        fi
+    done
+    # The java of the PATH may be a stub, or the shim of a version manager.
+    java_home=$(java_property java java.home)
+    java=$java_home/bin/java
+    [ -n "$java_home" ] && [ "$(java_version "$java_home")" -ge "$wanted_java" ] && return 0
+    fail "$2 $wanted_java or newer is required, but none was found: install one (https://adoptium.net) or set JAVA_HOME"
+}
+
+# use_user_caches SYSTEM RUNTIME: selects a directory for this build and runtime, which Java fills in the background.
+use_user_caches() {
+    case $1:${XDG_CACHE_HOME:-} in
+        mac:*) user_caches=${HOME:+$HOME/Library/Caches} ;;
+        *:/*) user_caches=$XDG_CACHE_HOME ;;
+        *) user_caches=${HOME:+$HOME/.cache} ;;
+    esac
+    read -r build_id <"$lib/app/build-id"
+    user_caches=${user_caches:+$user_caches/e3fx/$build_id-$2}
 }
 
 # A window needs a display and, on Linux, GTK.
@@ -26,6 +90,7 @@ case $(locale charmap 2>/dev/null) in
 esac
 
 # Java opens every jar when it looks for a service, so a command omits the large ones that only the app uses.
+# MakeCaches must use the same class path, or the JVM ignores the AOT cache.
 class_path() {
     for jar in "$lib"/app/*.jar; do
         case $program:${jar##*/} in
@@ -35,41 +100,15 @@ class_path() {
     done
 }
 
-# Runs Java with the jars of the app and the command line. Takes JVM options, the main class and its arguments.
+# Runs $program, which is "command" or "window". Takes JVM options, the main class and its arguments.
 exec_java() {
-    # In the same order each time: the JVM ignores an AOT cache that was made with another class path.
     jars=$(LC_ALL=C && class_path)
-    # By default, an exiting JVM waits 300 ms for threads that are blocked in a system call.
-    exec "$java" -XX:UserThreadWaitAttemptsAtExit=0 -cp "${jars%:}" "-De3fx.node.lib=$lib/node" "$@"
-}
-
-# Commands need no locale data, and picocli need not search the jars for Groovy.
-command_line() {
-    program=command
-    exec_java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-        -Djava.locale.providers=FALLBACK -Dpicocli.disable.closures=true "-De3fx.build=${built:-}" "$@"
-}
-
-window() {
-    program=app
-    # The runtime of an installation already includes JavaFX.
-    [ -d "$lib/javafx" ] && set -- "--module-path=$lib/javafx" "$@"
-    exec_java --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED \
-        -XX:+UseG1GC -XX:MaxGCPauseMillis=50 "$@"
-}
-
-# Creates the app's AOT cache, without a display.
-train_app_cache() {
-    scratch=$(mktemp -d) || return
-    status=0
-    (window "-XX:AOTCacheOutput=$lib/app/window.aot" -Dglass.platform=Headless -Dprism.order=sw \
-        io.e3fx.app.AotTrainingRun "$scratch") || status=$?
-    rm -rf "$scratch"
-    return "$status"
-}
-
-train_command_cache() {
-    (command_line "-XX:AOTCacheOutput=$lib/app/command.aot" io.e3fx.launcher.cli.CommandTrainingRun)
+    cache=${user_caches:-$lib/app}/$program.aot
+    # The JVM would report an outdated cache on standard output, where scripts expect the command's result.
+    [ -r "$cache" ] && set -- '-Xlog:aot*=off,cds*=off' "-XX:AOTCache=$cache" "$@"
+    [ "$program" = window ] && [ -n "$javafx" ] && set -- "--module-path=$javafx" "$@"
+    exec "$java" "@$lib/app/$program.options" -cp "${jars%:}" "-De3fx.node.lib=$lib/node" \
+        "-De3fx.build=$built" "-De3fx.cache=$user_caches" "-De3fx.javafx=$javafx" "$@"
 }
 
 # Runs the program that the first argument selects: the app (the default), a member or the command line.
@@ -78,22 +117,21 @@ start() {
         app)
             [ $# -gt 0 ] && shift
             set -- io.e3fx.app.Main "$@"
-            [ -r "$lib/app/window.aot" ] && set -- "-XX:AOTCache=$lib/app/window.aot" "$@"
-            window "$@"
+            [ "$(uname -s)" = Darwin ] && set -- -Xdock:name=e3fx "-Xdock:icon=$lib/app/e3fx.icns" "$@"
+            program=window
+            exec_java "$@"
             ;;
         node)
             shift
             set -- -jar "$lib"/node/node-*.jar "$@"
-            for cache in "$lib"/node/node-*.aot; do
+            for cache in "${user_caches:-$lib/node}"/node-*.aot; do
                 [ -r "$cache" ] && set -- "-XX:AOTCache=$cache" "$@"
             done
             exec "$java" "@$lib/node/jvm.options" "$@"
             ;;
         *)
-            set -- io.e3fx.launcher.cli.Main "$@"
-            # The JVM would report an outdated cache on standard output, where scripts expect the command's result.
-            [ -r "$lib/app/command.aot" ] && set -- "-XX:AOTCache=$lib/app/command.aot" '-Xlog:aot*=off,cds*=off' "$@"
-            command_line "$@"
+            program=command
+            exec_java io.e3fx.launcher.cli.Main "$@"
             ;;
     esac
 }

@@ -27,7 +27,7 @@ import javafx.util.Duration;
 
 /**
  * The training run for the AOT cache: starts a cluster, loads the samples, and opens a key through both APIs. The JVM
- * records the classes that are loaded, and the cache halves the startup time (packaging/start.sh).
+ * records the classes that are loaded, and the cache halves the startup time.
  */
 public final class AotTrainingRun extends Application {
 

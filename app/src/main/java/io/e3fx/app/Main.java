@@ -3,6 +3,7 @@ package io.e3fx.app;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ public final class Main {
     /** Opens the window and returns when it is closed. */
     public static void main(String[] arguments) {
         Scheduler.SYSTEM.start("preload", Main::preload);
+        UserCaches.fillInBackground();
         Application.launch(Browser.class, ProcessArguments.of(Main.class, arguments));
     }
 

@@ -19,8 +19,8 @@ import javafx.stage.Window;
 /** Describes the app and lists its bundled libraries. */
 final class AboutDialog {
 
-    /** The list of licences. Packaged builds have it next to the member jars; source builds do not have it. */
-    private static final String LICENCES = "licences.txt";
+    /** The list of licences. Packaged builds have it next to the app's jars; source builds do not have it. */
+    private static final String LICENCES = "app/licences.txt";
 
     private AboutDialog() {}
 

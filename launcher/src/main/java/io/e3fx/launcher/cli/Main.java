@@ -29,6 +29,7 @@ import io.e3fx.launcher.cli.members.MembershipCommands;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.transfer.ExportCommand;
 import io.e3fx.launcher.cli.transfer.ImportCommand;
+import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.os.ProcessArguments;
@@ -72,6 +73,7 @@ public final class Main {
             });
         }
 
+        UserCaches.fillInBackground();
         System.exit(run(Console.ofProcess(), System.getenv(), ProcessArguments.of(Main.class, args)));
     }
 

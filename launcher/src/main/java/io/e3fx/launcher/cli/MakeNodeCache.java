@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A standalone program that creates the AOT cache of a build or an installation. The node's jars must be in their final
+ * A standalone program that creates the members' AOT cache. The node's jars must be in their final
  * location; see {@link NodeCache}.
  */
 public final class MakeNodeCache {
@@ -24,7 +24,7 @@ public final class MakeNodeCache {
     private MakeNodeCache() {}
 
     /**
-     * Creates the cache beside the jars, unless the cache is up to date. Exits with status 1 on failure. Release
+     * Creates the cache, unless it is up to date. Exits with status 1 on failure. Release
      * packages pass {@code --long}, which makes the training run four times as long.
      */
     public static void main(String[] args) throws IOException, InterruptedException {

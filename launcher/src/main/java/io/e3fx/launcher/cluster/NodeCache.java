@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -91,7 +92,9 @@ public final class NodeCache {
 
     /**
      * Returns the path of the cache for exactly these jars, JVM options and Java runtime. The file is next to the jars
-     * and may not exist. Its name is derived from file sizes and modification times. Times are in whole seconds, as
+     * or in the {@link UserCaches}, and may not exist.
+     *
+     * <p>Its name is derived from file sizes and modification times. Times are in whole seconds, as
      * packages store them and as the JVM compares them.
      *
      * @throws IOException if the jars or the runtime's module image cannot be read
@@ -112,7 +115,11 @@ public final class NodeCache {
             digest.update(line.getBytes(UTF_8));
         }
         String fingerprint = HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
-        return nodeLib.resolve(START + fingerprint + END);
+        return folder(nodeLib).resolve(START + fingerprint + END);
+    }
+
+    private static Path folder(Path nodeLib) {
+        return UserCaches.configuredFolder().orElse(nodeLib);
     }
 
     private static List<Path> jars(Path nodeLib) throws IOException {
@@ -126,7 +133,7 @@ public final class NodeCache {
     /**
      * Creates the cache by starting three members and profiling one of them under {@code traffic}. Blocks.
      *
-     * @param runtime the runtime to train; its jar directory must be writable
+     * @param runtime the runtime to train
      * @param scratch an empty directory, which the caller must clean up
      * @return the runtime with the cache
      * @throws ClusterException if training fails; members then start without a cache, but more slowly
@@ -148,8 +155,13 @@ public final class NodeCache {
             training.start(output);
             training.train(traffic);
             training.finish();
-            deleteCaches(runtime.nodeLib());
-            Files.move(output, file);
+            Path folder = folder(runtime.nodeLib());
+            deleteCaches(folder);
+            // The JVM creates a read-only file, which Windows would refuse to delete.
+            var _ = output.toFile().setWritable(true);
+            // A move from another file system is a copy, which a starting member must not see.
+            Path staged = Files.move(output, folder.resolve("node.tmp"), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
             return runtime.withCache(file);
         } catch (IOException | EtcdException e) {
             throw new ClusterException("cannot create the AOT cache for members: " + e.getMessage(), e);
@@ -159,8 +171,8 @@ public final class NodeCache {
     }
 
     /** Deletes the caches of earlier jars, which are never used again and take about 60 MB each. */
-    private static void deleteCaches(Path nodeLib) throws IOException {
-        try (DirectoryStream<Path> caches = Files.newDirectoryStream(nodeLib, START + "*" + END)) {
+    private static void deleteCaches(Path folder) throws IOException {
+        try (DirectoryStream<Path> caches = Files.newDirectoryStream(folder, START + "*" + END)) {
             for (Path cache : caches) {
                 Files.delete(cache);
             }

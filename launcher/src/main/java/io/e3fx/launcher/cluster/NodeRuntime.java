@@ -67,7 +67,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return new NodeRuntime(javaHome, nodeJar, Optional.empty());
     }
 
-    Path java() {
+    public Path java() {
         return javaHome.resolve("bin").resolve(OperatingSystem.current().executable("java"));
     }
 

@@ -14,7 +14,7 @@ public final class CommandProcess {
 
     private CommandProcess() {}
 
-    /** Returns a builder with the JVM options of {@code packaging/start.sh} and the given cluster home. */
+    /** Returns a builder with the JVM options of {@code command.options} and the given cluster home. */
     public static ProcessBuilder builder(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

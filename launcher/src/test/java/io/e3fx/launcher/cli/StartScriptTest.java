@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -221,6 +222,47 @@ class StartScriptTest {
         assertThat(run(script, "ls").err()).contains("the build failed");
 
         assertThat(Path.of(Files.readString(seen)).resolve("release")).exists();
+    }
+
+    @Test
+    void usesSameClassPathAsTraining() throws Exception {
+        Path app = lib.resolve("app").toRealPath();
+        for (String name : List.of("app", "atlantafx", "B", "controlsfx", "dbus", "jna", "launcher")) {
+            Files.createFile(app.resolve(name + "-1.jar"));
+        }
+
+        assertThat(run(script, "ls").out().lines())
+                .containsSequence("-cp", MakeCaches.classPath(app, "command", OperatingSystem.LINUX));
+    }
+
+    @Test
+    void portableScriptSelectsJavaFxForArchitectureOfJre() throws Exception {
+        Path portable = portableOnMac();
+        Path javafx = Files.createDirectory(lib.resolve("javafx/mac-aarch64")).toRealPath();
+
+        assertThat(run(portable).out().lines()).contains("--module-path=" + javafx, "-Xdock:name=e3fx");
+    }
+
+    @Test
+    void portableScriptRunsOnlyCommandsWithoutMatchingJavaFx() throws Exception {
+        Path portable = portableOnMac();
+
+        assertThat(run(portable).err()).startsWith("e3fx: the app is not available for mac on aarch64");
+        assertThat(run(portable, "ls").out())
+                .contains("\n-De3fx.cache=" + folder + "/Library/Caches/e3fx/" + BUILD + "-")
+                .endsWith("\nls\n");
+    }
+
+    private Path portableOnMac() throws IOException {
+        Files.copy(Path.of("../packaging/start.sh"), lib.resolve("start.sh"));
+        Files.writeString(lib.resolve("app/build-id"), BUILD + "\n");
+        Files.delete(folder.resolve("jdk/bin/javac"));
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25\"\nOS_ARCH=\"aarch64\"\n");
+        Path tools = Files.createDirectory(folder.resolve("tools"));
+        executable(Files.writeString(tools.resolve("uname"), "#!/bin/sh\necho Darwin\n"));
+        environment.put("PATH", tools + ":" + System.getenv("PATH"));
+        environment.put("HOME", folder.toString());
+        return Files.copy(Path.of("../packaging/portable/e3fx"), lib.resolveSibling("e3fx"));
     }
 
     private CommandRun run(Path program, String... arguments) throws IOException, InterruptedException {

@@ -60,8 +60,8 @@ if errorlevel 1 (
 rem Everything also runs without its AOT cache, so a failed training does not fail the build.
 >&2 echo   creating AOT caches for faster startup
 call :use %ID%
-set "_E3FX_TRAIN=1"
-call "%_E3FX_ROOT%\packaging\start.cmd" >"%_E3FX_RUNS%\training.log" 2>&1
+"%_E3FX_JDK%\bin\java.exe" -XX:TieredStopAtLevel=1 -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.javafx=%_E3FX_JAVAFX%" io.e3fx.launcher.cli.MakeCaches >"%_E3FX_RUNS%\training.log" 2>&1
+if errorlevel 1 >&2 echo   e3fx will start more slowly: see "%_E3FX_RUNS%\training.log"
 > "%_E3FX_RUNS%\current" echo %ID%
 powershell -NoProfile -Command "(Get-Item \"$env:_E3FX_RUNS\current\").LastWriteTimeUtc=(Get-Item \"$env:_E3FX_RUNS\begun\").LastWriteTimeUtc"
 rem Removes older builds, except those that "e3fx eject" printed. Windows does not rename a folder whose jars are in use.

@@ -1,29 +1,27 @@
 @echo off
 rem Starts the program that the first argument selects, like start.sh. Each e3fx.cmd sets these variables:
-rem   _E3FX_JDK     the Java installation
-rem   _E3FX_LIB     the directory that contains app and node
-rem   _E3FX_JAVAFX  the JavaFX jars, unless the runtime includes them
-rem   _E3FX_BUILD   the build's directory, when run from source
+rem   _E3FX_JDK           the Java installation
+rem   _E3FX_JAVA_VERSION  its version, or "bundled"
+rem   _E3FX_LIB           the directory that contains app and node
+rem   _E3FX_JAVAFX        the JavaFX jars, unless the runtime includes them
+rem   _E3FX_BUILD         the build's directory, when run from source
 rem It then continues here without "call", which would alter percent signs and carets in the arguments.
 rem Variables have a prefix because the command of "e3fx run" inherits them.
-set _E3FX_COMMON=-XX:UserThreadWaitAttemptsAtExit=0 -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node"
-set _E3FX_COMMAND=%_E3FX_COMMON% --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djava.locale.providers=FALLBACK -Dpicocli.disable.closures=true "-De3fx.build=%_E3FX_BUILD%"
-set _E3FX_WINDOW=%_E3FX_COMMON% --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED -XX:+UseG1GC -XX:MaxGCPauseMillis=50
-if defined _E3FX_JAVAFX set _E3FX_WINDOW=%_E3FX_WINDOW% "--module-path=%_E3FX_JAVAFX%"
-set "_E3FX_AOT="
-if defined _E3FX_TRAIN goto train
+set "_E3FX_USER_CACHES="
+set "_E3FX_APP_CACHES=%_E3FX_LIB%\app"
+set "_E3FX_NODE_CACHES=%_E3FX_LIB%\node"
+if not defined _E3FX_BUILD if defined LOCALAPPDATA call :use_user_caches
 set "_E3FX_REST="
 if "%~1"=="" goto app
 if "%~1"=="app" goto select
 if "%~1"=="node" goto select
 
-rem The JVM would report an outdated cache on standard output, where scripts expect the command's result.
-if exist "%_E3FX_LIB%\app\command.aot" set _E3FX_AOT="-XX:AOTCache=%_E3FX_LIB%\app\command.aot" "-Xlog:aot*=off,cds*=off"
+call :options command
 rem Commands print UTF-8. Unless it reads from nul, chcp consumes redirected input.
 set "_E3FX_PAGE="
 for /f "tokens=2 delims=:." %%C in ('"chcp <nul 2>nul"') do set "_E3FX_PAGE=%%C"
 if defined _E3FX_PAGE chcp 65001 <nul >nul 2>nul
-"%_E3FX_JDK%\bin\java.exe" %_E3FX_COMMAND% %_E3FX_AOT% io.e3fx.launcher.cli.Main %*
+"%_E3FX_JDK%\bin\java.exe" %_E3FX_OPTIONS% io.e3fx.launcher.cli.Main %*
 set "_E3FX_STATUS=%ERRORLEVEL%"
 if defined _E3FX_PAGE chcp %_E3FX_PAGE% <nul >nul 2>nul
 exit /b %_E3FX_STATUS%
@@ -38,22 +36,47 @@ set _E3FX_REST=%_E3FX_REST:~6%
 goto %~1
 
 :app
-if exist "%_E3FX_LIB%\app\window.aot" set _E3FX_AOT="-XX:AOTCache=%_E3FX_LIB%\app\window.aot"
-"%_E3FX_JDK%\bin\java.exe" %_E3FX_WINDOW% %_E3FX_AOT% io.e3fx.app.Main %_E3FX_REST%
+set _E3FX_ARCH=""
+for /f "usebackq tokens=1,2 delims==" %%A in ("%_E3FX_JDK%\release") do if "%%A"=="OS_ARCH" set _E3FX_ARCH=%%B
+if %_E3FX_ARCH%=="aarch64" goto arm
+call :options window
+set "_E3FX_MODULES="
+if defined _E3FX_JAVAFX set _E3FX_MODULES="--module-path=%_E3FX_JAVAFX%"
+"%_E3FX_JDK%\bin\java.exe" %_E3FX_OPTIONS% %_E3FX_MODULES% io.e3fx.app.Main %_E3FX_REST%
 exit /b %ERRORLEVEL%
 
+:arm
+>&2 echo e3fx: the app needs Java for x64, which also runs on ARM: install it and set JAVA_HOME
+exit /b 1
+
 :node
+set "_E3FX_AOT="
+if exist "%_E3FX_NODE_CACHES%\node-*.aot" call :find_node_cache
 pushd "%_E3FX_LIB%\node"
-for %%F in (node-*.aot) do set _E3FX_AOT="-XX:AOTCache=%_E3FX_LIB%\node\%%F"
 for %%F in (node-*.jar) do set "_E3FX_JAR=%_E3FX_LIB%\node\%%F"
 popd
 "%_E3FX_JDK%\bin\java.exe" "@%_E3FX_LIB%\node\jvm.options" %_E3FX_AOT% -cp "%_E3FX_JAR%" io.e3fx.node.Main %_E3FX_REST%
 exit /b %ERRORLEVEL%
 
-:train
-"%_E3FX_JDK%\bin\java.exe" %_E3FX_COMMAND% io.e3fx.launcher.cli.MakeNodeCache
-"%_E3FX_JDK%\bin\java.exe" %_E3FX_COMMAND% "-XX:AOTCacheOutput=%_E3FX_LIB%\app\command.aot" io.e3fx.launcher.cli.CommandTrainingRun
-mkdir "%_E3FX_LIB%\training"
-"%_E3FX_JDK%\bin\java.exe" %_E3FX_WINDOW% "-XX:AOTCacheOutput=%_E3FX_LIB%\app\window.aot" -Dglass.platform=Headless -Dprism.order=sw io.e3fx.app.AotTrainingRun "%_E3FX_LIB%\training"
-rmdir /s /q "%_E3FX_LIB%\training"
+:find_node_cache
+pushd "%_E3FX_NODE_CACHES%"
+for %%F in (node-*.aot) do set _E3FX_AOT="-XX:AOTCache=%_E3FX_NODE_CACHES%\%%F"
+popd
+exit /b 0
+
+rem Sets the JVM options of the given program, "command" or "window".
+:options
+set _E3FX_OPTIONS="@%_E3FX_LIB%\app\%1.options" -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.build=%_E3FX_BUILD%" "-De3fx.cache=%_E3FX_USER_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%"
+rem The JVM would report an outdated cache on standard output, where scripts expect the command's result.
+if exist "%_E3FX_APP_CACHES%\%1.aot" set _E3FX_OPTIONS=%_E3FX_OPTIONS% "-Xlog:aot*=off,cds*=off" "-XX:AOTCache=%_E3FX_APP_CACHES%\%1.aot"
+exit /b 0
+
+rem Selects a directory for this build and runtime, which Java fills in the background.
+:use_user_caches
+for /f "usebackq" %%I in ("%_E3FX_LIB%\app\build-id") do set "_E3FX_ID=%%I"
+rem The short name, because Java cannot read options that are outside the ANSI code page.
+for %%D in ("%LOCALAPPDATA%") do set "_E3FX_USER_CACHES=%%~fsD"
+set "_E3FX_USER_CACHES=%_E3FX_USER_CACHES%\e3fx\cache\%_E3FX_ID%-%_E3FX_JAVA_VERSION%"
+set "_E3FX_APP_CACHES=%_E3FX_USER_CACHES%"
+set "_E3FX_NODE_CACHES=%_E3FX_USER_CACHES%"
 exit /b 0

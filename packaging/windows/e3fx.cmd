@@ -3,6 +3,7 @@ rem The installed command. It is in bin, because e3fx.exe would take precedence 
 setlocal EnableExtensions DisableDelayedExpansion
 call :locate
 set "_E3FX_JDK=%_E3FX_LIB%\runtime"
+set "_E3FX_JAVA_VERSION=bundled"
 set "_E3FX_JAVAFX="
 set "_E3FX_BUILD="
 "%_E3FX_LIB%\start.cmd" %*

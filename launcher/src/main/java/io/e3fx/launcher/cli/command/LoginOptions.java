@@ -27,7 +27,7 @@ public final class LoginOptions {
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
-            description = "CA certificates in PEM format (default: $ETCDCTL_CACERT, or Java's trust store).")
+            description = "CA certificates in PEM format (default: $ETCDCTL_CACERT, or the system's CAs).")
     private Optional<String> caFile = Optional.empty();
 
     @Option(

@@ -60,7 +60,7 @@ public final class ConnectionOptions {
             names = "--ca-file",
             paramLabel = "FILE",
             description = "CA certificates in PEM format for verifying the members (default: $ETCDCTL_CA_FILE,"
-                    + " or Java's trust store).")
+                    + " or the system's CAs).")
     private @Nullable String caFile;
 
     @Option(

@@ -78,6 +78,7 @@ public final class MakeCaches {
         Files.createDirectory(scratch);
         try {
             List<String> node = java(COMMAND);
+            node.add("-Djava.io.tmpdir=" + scratch);
             // C2 pays off for the client only in the long training.
             node.addAll(List.of(
                     "-XX:TieredStopAtLevel=" + (nodeArguments.isEmpty() ? 1 : 4), MakeNodeCache.class.getName()));

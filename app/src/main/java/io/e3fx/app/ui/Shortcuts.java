@@ -29,7 +29,8 @@ public final class Shortcuts {
     }
 
     /**
-     * Returns a system's equivalent of a Linux shortcut. It avoids the modifiers that type characters: Option without Command on macOS, and Ctrl+Alt on Windows, which is how AltGr is reported.
+     * Returns a system's equivalent of a Linux shortcut. It avoids the modifiers that type characters: Option without
+     * Command on macOS, and Ctrl+Alt on Windows, which is how AltGr is reported.
      */
     public static KeyCombination of(String keys, OperatingSystem os) {
         return KeyCombination.valueOf(

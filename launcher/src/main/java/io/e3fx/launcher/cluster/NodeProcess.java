@@ -249,7 +249,6 @@ final class NodeProcess {
         if (ending.child().isPresent()) {
             try {
                 ending.child().get().getOutputStream().close();
-
             } catch (IOException _) {
                 // The process has just exited.
             }

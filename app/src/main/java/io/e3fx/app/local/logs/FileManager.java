@@ -19,7 +19,6 @@ final class FileManager {
     }
 
     static List<String> command(OperatingSystem os, Path folder) {
-
         String program = os == OperatingSystem.MAC ? "open" : os.isWindows() ? "explorer" : "xdg-open";
         return List.of(program, folder.toString());
     }

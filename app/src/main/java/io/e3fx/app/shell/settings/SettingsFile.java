@@ -25,7 +25,6 @@ public final class SettingsFile {
 
     /** Returns the platform's conventional folder for settings. */
     public static Path userFolder(Map<String, String> environment, OperatingSystem os, Path userHome) {
-
         if (os == OperatingSystem.MAC) {
             return userHome.resolve("Library").resolve("Application Support").resolve("e3fx");
         }

@@ -132,7 +132,10 @@ public final class Theme implements AutoCloseable {
         return family.filter(isInstalled).orElse(GENERIC_MONOSPACE);
     }
 
-    /** Returns the URL of the common style sheet with scaled lengths and the given monospace font. JavaFX's CSS has neither fallback lists nor variables for fonts. */
+    /**
+     * Returns the URL of the common style sheet with scaled lengths and the given monospace font. JavaFX's CSS has
+     * neither fallback lists nor variables for fonts.
+     */
     static String commonSheet(int percent, String monospace) {
         if (percent == DEFAULT_ZOOM_PERCENT && monospace.equals(GENERIC_MONOSPACE)) {
             return COMMON;

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterControl.Outcome;
 import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,10 +29,12 @@ class LocalStartTest extends KitWindow {
     private static final Optional<Outcome> FAILURE = Optional.of(new Outcome.Failed("the disk is full", List.of()));
 
     private KitClusterControl control;
+    private Path clusterFolder;
     private CompletableFuture<Optional<Outcome>> startup;
 
     @Override
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        clusterFolder = folder;
         control = new KitClusterControl(folder, cluster, kit.clock());
         return control;
     }
@@ -59,6 +64,21 @@ class LocalStartTest extends KitWindow {
         assertThat(driver.shows(WAITING)).isFalse();
         assertThat(canCreateKeys()).isTrue();
         assertThat(FxExtension.onFx(page::isFocusWithin)).isTrue();
+    }
+
+    @Test
+    void newClusterDialogAvoidsTheNameOfAClusterCreatedWhileHomeWasHidden() throws Exception {
+        finish(Optional.empty());
+        LocalClusterControl.create(clusterFolder, ClusterSpec.ANY);
+
+        driver.choose(AppCommand.NEW_LOCAL);
+
+        assertThat(driver.robot()
+                        .lookup("#new-cluster-name")
+                        .queryTextInputControl()
+                        .getText())
+                .isNotBlank()
+                .isNotEqualTo(ClusterName.DEFAULT);
     }
 
     @Test

@@ -133,6 +133,11 @@ public final class LocalClusters implements AutoCloseable {
         }
     }
 
+    /** Reads the names of the existing clusters from disk, including those created since the last {@link #refresh}. */
+    public void readNames(Consumer<List<String>> done) {
+        background.run(() -> all(home).stream().map(Known::name).toList(), done);
+    }
+
     /** Adopts all clusters that were left running, and calls {@code ready} with each one and its endpoints. */
     public void adopt(BiConsumer<LocalViewModel, List<Endpoint>> ready) {
         background.run(

@@ -78,9 +78,10 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Prompts for a new cluster, with the snapshot preselected as its initial data. */
     void create(Optional<Path> snapshot) {
-        List<String> taken = clusters.knownProperty().get().stream()
-                .map(LocalClusters.Known::name)
-                .toList();
+        clusters.readNames(taken -> create(snapshot, taken));
+    }
+
+    private void create(Optional<Path> snapshot, List<String> taken) {
         new NewClusterDialog(host.window(), taken, snapshot, background, texts, (name, spec) -> {
                     LocalViewModel cluster = clusters.named(name);
                     cluster.start(spec, endpoints -> show(cluster, endpoints));

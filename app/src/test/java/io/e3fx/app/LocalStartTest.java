@@ -150,7 +150,8 @@ class LocalStartTest extends KitWindow {
 
     private void finish(Optional<Outcome> failure) {
         startup.complete(failure);
-        driver.settle();
+        // Watch updates reach the window in batches, 100 ms apart. The shortest reconnect backoff is 200 ms.
+        driver.advance(Duration.ofMillis(100));
     }
 
     private void stop() {

@@ -215,8 +215,6 @@ class V3LinesIT {
     private static String shell(String line) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
-        builder.environment().put("ETCDCTL_DIAL_TIMEOUT", "30s");
-        builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", "30s");
         Process sh = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try (OutputStream in = sh.getOutputStream()) {
             in.write((PASSWORD + "\n").getBytes(StandardCharsets.UTF_8));

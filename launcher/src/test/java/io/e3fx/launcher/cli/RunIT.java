@@ -31,8 +31,6 @@ class RunIT {
      */
     private static final String SCRIPT = "env | grep -E '^(E3FX|ETCDCTL)_'; echo; read status; exit $status";
 
-    private static final String ETCDCTL = "etcdctl --dial-timeout 30s --command-timeout 30s ";
-
     private final List<Process> started = new ArrayList<>();
 
     @TempDir
@@ -62,9 +60,9 @@ class RunIT {
         List<ProcessHandle> children = three.descendants().toList();
 
         assertThat(second).containsEntry("ETCDCTL_API", "3");
-        assertThat(run(second, ETCDCTL + "member list").out()).hasLineCount(3);
-        assertThat(run(first, ETCDCTL + "put a b").out()).isEqualTo("OK\n");
-        assertThat(run(second, ETCDCTL + "get a")).isEqualTo(new CommandRun(0, "", ""));
+        assertThat(run(second, "etcdctl member list").out()).hasLineCount(3);
+        assertThat(run(first, "etcdctl put a b").out()).isEqualTo("OK\n");
+        assertThat(run(second, "etcdctl get a")).isEqualTo(new CommandRun(0, "", ""));
         assertThat(run(first, "env -s sh").out()).contains("export ETCDCTL_API=2\n");
         assertThat(run(first, "env -s sh --api 3").out()).contains("export ETCDCTL_API=3\n");
 
@@ -78,7 +76,7 @@ class RunIT {
         Path file = folder.resolve("saved.e3fx");
         Process source = start("-m", "1", "--", "sh", "-c", SCRIPT);
         Map<String, String> variables = variables(source);
-        assertThat(run(variables, ETCDCTL + "put dir/a b").status()).isZero();
+        assertThat(run(variables, "etcdctl put dir/a b").status()).isZero();
         assertThat(CommandRun.of(variables, "save", file.toString()).status()).isZero();
         assertThat(finish(source, 0)).isZero();
 
@@ -86,7 +84,7 @@ class RunIT {
         variables = variables(copy);
         variables.remove("ETCDCTL_API");
 
-        assertThat(run(variables, ETCDCTL + "get dir/a").out()).isEqualTo("dir/a\nb\n");
+        assertThat(run(variables, "etcdctl get dir/a").out()).isEqualTo("dir/a\nb\n");
         String ctl = "ctl --timeout 30s --total-timeout 30s ";
         for (String command : List.of("get dir/a", "get /dir/a", "rm dir/a", "update dir/a c", "ls dir/a")) {
             CommandRun missing = run(variables, ctl + command);

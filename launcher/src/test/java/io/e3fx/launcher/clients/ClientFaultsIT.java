@@ -196,16 +196,13 @@ class ClientFaultsIT {
                 .start();
         Map<String, String> environment =
                 new HashMap<>(Map.of("E3FX_HOME", home.toString(), "ETCDCTL_ENDPOINTS", endpoint()));
-        environment.put("ETCDCTL_DIAL_TIMEOUT", "30s");
-        boolean losesResponses = false;
+        // Loads the client's classes before the example's timeout applies.
+        var _ = CommandRun.of(environment, "etcdctl", "get", "/balance");
         try (var commands = shell.inputReader();
                 var statuses = shell.outputWriter()) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 environment.put(
                         "ETCDCTL_API", Files.readString(home.resolve("api")).strip());
-                losesResponses = line.startsWith("fault ") || (losesResponses && !line.equals("heal"));
-                // Only the write that must time out runs with etcdctl's default timeout.
-                environment.put("ETCDCTL_COMMAND_TIMEOUT", losesResponses && !line.contains(" get ") ? "5s" : "30s");
                 CommandRun run =
                         CommandRun.onTerminal(environment, Files.readString(home.resolve("in")), line.split(" "));
                 Files.writeString(home.resolve("out"), run.out());

@@ -111,6 +111,6 @@ class ClusterCommandsTest {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CtlRun.v2(input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
+        return CtlRun.of(input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
     }
 }

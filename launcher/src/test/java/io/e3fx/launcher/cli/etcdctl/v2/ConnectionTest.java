@@ -57,7 +57,7 @@ class ConnectionTest {
     void readsUserFromEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", url(), "ETCDCTL_USERNAME", "root:secret");
 
-        assertThat(CtlRun.v2("", environment, "ctl", "get", "/k").status()).isZero();
+        assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
     }
 
@@ -65,14 +65,14 @@ class ConnectionTest {
     void optionOverridesEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", "http://127.0.0.1:1");
 
-        assertThat(CtlRun.v2("", environment, "ctl", "-C", url(), "get", "/k").status())
+        assertThat(CtlRun.of("", environment, "ctl", "-C", url(), "get", "/k").status())
                 .isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
     void readsEndpointsFromEnvironment(String variable) {
-        assertThat(CtlRun.v2("", Map.of(variable, url()), "ctl", "get", "/k").status())
+        assertThat(CtlRun.of("", Map.of(variable, url()), "ctl", "get", "/k").status())
                 .isZero();
     }
 
@@ -82,7 +82,7 @@ class ConnectionTest {
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 
         assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", rejection));
-        assertThat(CtlRun.v2("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", rejection));
+        assertThat(CtlRun.of("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", rejection));
         assertThat(ctl("", "--insecure-discovery", "get", "/k").status()).isZero();
     }
 
@@ -189,7 +189,7 @@ class ConnectionTest {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CtlRun.v2(input, Map.of("ETCDCTL_ENDPOINTS", url()), all);
+        return CtlRun.of(input, Map.of("ETCDCTL_ENDPOINTS", url()), all);
     }
 
     private String url() {

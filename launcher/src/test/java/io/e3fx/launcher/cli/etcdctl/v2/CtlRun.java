@@ -6,8 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** The exit status, standard output and standard error of a command. */
@@ -15,17 +13,6 @@ public record CtlRun(int status, String out, String err) {
 
     public static CtlRun of(String input, Map<String, String> environment, String... arguments) {
         return of(input.getBytes(StandardCharsets.UTF_8), environment, arguments);
-    }
-
-    /** Runs a v2 command with timeouts that suit a busy machine, except for those that the command sets. */
-    static CtlRun v2(String input, Map<String, String> environment, String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        for (String option : List.of("--timeout", "--total-timeout")) {
-            if (!all.contains(option)) {
-                all.addAll(1, List.of(option, "30s"));
-            }
-        }
-        return of(input, environment, all.toArray(String[]::new));
     }
 
     /** Runs {@code e3fx} with binary standard input. */

@@ -255,7 +255,7 @@ class CtlTest {
         Map<String, String> environment =
                 Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString());
 
-        assertThat(CtlRun.v2("", environment, "ctl", "get", "/k").status()).isZero();
+        assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
         assertThat(member.requests()).hasSize(2);
     }
 
@@ -299,7 +299,7 @@ class CtlTest {
     }
 
     private static CtlRun run(String input, String... arguments) {
-        return CtlRun.v2(input, Map.of(), arguments);
+        return CtlRun.of(input, Map.of(), arguments);
     }
 
     private static String unreachable() {

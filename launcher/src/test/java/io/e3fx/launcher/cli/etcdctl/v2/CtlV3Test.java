@@ -34,7 +34,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -174,10 +173,10 @@ class CtlV3Test {
 
     @Test
     void acceptsFlagsBeforeOrAfterCommand() {
-        Map<String, String> variables = new HashMap<>(environment());
-        variables.remove("ETCDCTL_ENDPOINTS");
-        CtlRun before = CtlRun.of("", variables, "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
-        CtlRun behind = CtlRun.of("", variables, "ctl", "put", "a", "b", "--endpoints", member.endpoint());
+        CtlRun before =
+                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
+        CtlRun behind =
+                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
 
         assertThat(before).isEqualTo(new CtlRun(0, "OK\n", "")).isEqualTo(behind);
     }
@@ -358,14 +357,6 @@ class CtlV3Test {
     }
 
     private Map<String, String> environment() {
-        return Map.of(
-                "ETCDCTL_API",
-                "3",
-                "ETCDCTL_ENDPOINTS",
-                member.endpoint(),
-                "ETCDCTL_DIAL_TIMEOUT",
-                "30s",
-                "ETCDCTL_COMMAND_TIMEOUT",
-                "30s");
+        return Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint());
     }
 }

@@ -76,9 +76,9 @@ class ModelArchitectureTest {
             .belongToAnyOf(ErrorCode.class, V2Error.class);
 
     @ArchTest
-    static final ArchRule v2NamesStayInV2PackagesAndTheKeyTree = noClasses()
+    static final ArchRule v2NamesStayInV2Packages = noClasses()
             .that()
-            .resideOutsideOfPackages("..v2..", "io.e3fx.app.keys.tree")
+            .resideOutsideOfPackage("..v2..")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(V2Names.class);
@@ -164,10 +164,20 @@ class ModelArchitectureTest {
             .that()
             .resideInAnyPackage("io.e3fx.client", "..client.kv", "..client.lease", "..client.auth")
             .or()
-            .resideInAnyPackage("..client.v3.range", "..client.v3.rpc", "..keyspace.task")
+            .resideInAnyPackage("..client.v3.kv", "..client.v3.range", "..client.v3.rpc")
+            .or()
+            .resideInAnyPackage("..keyspace.task", "..keyspace.plan", "..keyspace.destination")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("..tree..");
+
+    @ArchTest
+    static final ArchRule plansDoNotDependOnV2 = noClasses()
+            .that()
+            .resideInAnyPackage("..keyspace.plan", "..keyspace.destination..", "..keyspace.task")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..v2..");
 
     @ArchTest
     static final ArchRule flatCodeIdentifiesKeysByTheirBytes = noClasses()

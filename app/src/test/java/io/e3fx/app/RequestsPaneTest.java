@@ -50,7 +50,7 @@ class RequestsPaneTest extends KitWindow {
         driver.settle();
         assertThat(get("/a")).isEmpty();
         driver.type("production\n");
-        driver.expect("the response", () -> driver.isUsable("#run-answer"));
+        driver.expect("the response", () -> driver.isUsable("#run-response"));
         assertThat(get("/a")).isEqualTo("1");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-cancel");
@@ -63,7 +63,7 @@ class RequestsPaneTest extends KitWindow {
         put("/a", "old");
         openDialog(access(ApiVersion.V3));
         run("etcdctl txn\nvalue(\"/a\") = \"old\"\n\ndel /a\nput /b \"" + "x".repeat(9000) + "\"");
-        assertThat(text("#run-answer")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
+        assertThat(text("#run-response")).isEqualTo("SUCCESS\n\n1\n\nOK\n");
         expect("You can undo this");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         undo();
@@ -170,9 +170,9 @@ class RequestsPaneTest extends KitWindow {
             assertRejected(write, "This connection is read-only");
         }
         run("txn\n\nget /a");
-        assertThat(text("#run-answer")).endsWith("/a\n1\n");
+        assertThat(text("#run-response")).endsWith("/a\n1\n");
         run("endpoint health --cluster");
-        assertThat(text("#run-answer")).contains("is healthy");
+        assertThat(text("#run-response")).contains("is healthy");
     }
 
     @Test
@@ -204,7 +204,7 @@ class RequestsPaneTest extends KitWindow {
         run("get --prefix ''");
         expect("Only the first 1,000 keys");
         run("get --prefix '' --sort-by modify --limit 1");
-        assertThat(text("#run-answer")).contains("would load all 10,001 keys");
+        assertThat(text("#run-response")).contains("would load all 10,001 keys");
         run(curl("kv/range", "{" + ALL_KEYS + ",'min_mod_revision':5}"));
         expect("would load all 10,001 keys");
         var _ = cluster.traffic().takeRequests();
@@ -215,7 +215,7 @@ class RequestsPaneTest extends KitWindow {
                         sent -> sent.message().orElse(null) instanceof RangeRequest range && range.getLimit() == 1000);
         run("watch /w");
         put("/w", "1");
-        driver.expect("the event", () -> text("#run-answer").equals("PUT\n/w\n1\n"));
+        driver.expect("the event", () -> text("#run-response").equals("PUT\n/w\n1\n"));
         driver.click("#run-stop");
         run("watch --prefix /d --rev 1");
         expect("cut at 64 KiB");

@@ -197,7 +197,7 @@ class V2WindowTest extends KitWindow {
 
         driver.click("#merge");
         driver.expect("one conflict", () -> driver.shows("Conflict 1 of 1, 1 unresolved"));
-        driver.click("#answer-BOTH");
+        driver.click("#resolution-BOTH");
         driver.click("#use-merged");
         driver.press(KeyCode.SHORTCUT, KeyCode.S);
         assertThat(getV2(key))

@@ -95,7 +95,7 @@ final class RequestRunDialog extends RequestDialog {
         request.setMaxSize(Double.MAX_VALUE, 140);
         notes = ui.label("notes", "remark");
         status = ui.label("status", "field-name");
-        Nodes.show(ui.named("answer", responseBody, "code"), false);
+        Nodes.show(ui.named("response", responseBody, "code"), false);
         stop = ui.id("stop", addButton(ui.text("stop"), () -> {
             running.cancel();
             finish(ui.text("stopped"));
@@ -302,7 +302,7 @@ final class RequestRunDialog extends RequestDialog {
         RawReply reply = response.reply();
         responseBody.setWrapText(true);
         showOutput(
-                texts.get("run.answered", reply.status(), response.duration().toMillis(), reply.endpoint()),
+                texts.get("run.responded", reply.status(), response.duration().toMillis(), reply.endpoint()),
                 reply.body());
     }
 

@@ -73,7 +73,7 @@ final class RequestsPane extends BorderPane {
     private String status(LoggedRequest request) {
         return request.status().isPresent()
                 ? Integer.toString(request.status().getAsInt())
-                : ui.text("noAnswer", request.problem().orElse(""));
+                : ui.text("noResponse", request.problem().orElse(""));
     }
 
     private ContextMenu menu(Runnable replaySelected) {

@@ -17,7 +17,7 @@ public record ClusterTexts(Texts texts) {
     }
 
     private String message(ClusterRejection rejection) {
-        return texts.get("refusal." + rejection.reason(), rejection.values().toArray());
+        return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
     /** Describes why a member's process crashed or failed to start; empty if it was killed. */

@@ -36,8 +36,7 @@ public record ConflictText(String name, TreePath subject) {
     private static TreePath firstMissing(KeyAccess keys, TreePath key) {
         TreePath missing = key;
         try {
-            while (!missing.parent().isRoot()
-                    && keys.get(missing.parent().key()).isEmpty()) {
+            while (!missing.parent().isRoot() && keys.getAt(missing.parent()).isEmpty()) {
                 missing = missing.parent();
             }
         } catch (EtcdException _) {

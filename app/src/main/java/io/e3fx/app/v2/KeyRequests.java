@@ -6,6 +6,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
@@ -41,7 +42,7 @@ public final class KeyRequests {
     public static RawRequest of(Write write) {
         return switch (write) {
             case Write.Put w -> guarded(put(w.key(), w.value(), w.ttl()), w.guard());
-            case Write.Append w ->
+            case CreateInOrder w ->
                 withTtl(
                         RawRequest.ofKey("POST", w.key().bytes().text())
                                 .form(VALUE, w.value().text()),

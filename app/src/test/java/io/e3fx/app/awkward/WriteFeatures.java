@@ -34,6 +34,7 @@ import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -118,14 +119,15 @@ final class WriteFeatures {
     private Step previewDeletion(String path) throws EtcdException, InterruptedException {
         OptionalLong revision = cell.session().revision();
         KeyNode node = read(TreePath.of(path));
-        Plan plan = PlanRows.deleting(List.of(node), revision).counted(keys);
+        Plan uncounted = PlanRows.deleting(List.of(node), revision);
+        Plan plan = uncounted.with(DeleteCounter.count(keys, uncounted.deletes()));
         int count = ReportedFailure.require(
                         DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
                 .keys();
         assertThat(count)
                 .as("the count in the confirmation")
                 .isEqualTo(cell.keys(path).size());
-        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
     }
 
     void move() {
@@ -145,7 +147,7 @@ final class WriteFeatures {
                 .plan(Transfer.to(kind, TreePath.of("/app"), TreePath.of("/other")))
                 .with(OnExisting.OVERWRITE);
         assertNamesUnreadable(plan.unreadable().source());
-        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
     }
 
     /** The readable keys under {@code /app}, renamed to their destination under {@code /other}. */
@@ -222,7 +224,7 @@ final class WriteFeatures {
                 .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .collect(Collectors.toSet()));
-        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
     }
 
     private void assertNamesUnreadable(List<KeyRange> ranges) {

@@ -12,6 +12,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
@@ -107,7 +108,7 @@ class RequestTextTest {
                                 list.query("recursive", "true"),
                                 KeyRequests.watch(TreePath.of("/a")),
                                 KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
-                                KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new CreateInOrder(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
                                 KeyRequests.of(new DirectoryWrite.Create(Key.of("/d"), Ttl.NONE)),
                                 KeyRequests.of(new DirectoryWrite.Update(Key.of("/d"), ten)),
                                 KeyRequests.of(Write.delete(Key.of("/a"))),

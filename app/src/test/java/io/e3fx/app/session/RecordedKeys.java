@@ -2,14 +2,15 @@ package io.e3fx.app.session;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Subtree;
@@ -40,7 +41,7 @@ public abstract class RecordedKeys extends ForwardingReads {
         writes = shared.writes;
     }
 
-    /** The paths passed to {@link #get} and {@link #list} since the last call. */
+    /** The paths passed to {@link #get}, {@link #getAt} and {@link #list} since the last call. */
     public List<String> takeReads() {
         return take(reads);
     }
@@ -57,9 +58,15 @@ public abstract class RecordedKeys extends ForwardingReads {
     }
 
     @Override
-    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
         reads.add(key.toString());
         return delegate().get(key);
+    }
+
+    @Override
+    public Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
+        reads.add(path.key().toString());
+        return delegate().getAt(path);
     }
 
     @Override

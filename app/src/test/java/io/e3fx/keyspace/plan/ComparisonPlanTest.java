@@ -65,15 +65,16 @@ class ComparisonPlanTest {
 
     private TaskReport run(Plan plan) {
         return kit.clock()
-                .call(() -> new PlanRun(here, plan, OperationLimits.defaults(), kit.clock()).run(new Job.Monitor() {
-                    @Override
-                    public boolean isCancelled() {
-                        return false;
-                    }
+                .call(() -> new PlanRun(TreePlanner.destination(here), plan, OperationLimits.defaults(), kit.clock())
+                        .run(new Job.Monitor() {
+                            @Override
+                            public boolean isCancelled() {
+                                return false;
+                            }
 
-                    @Override
-                    public void progress(int doneCount, int totalCount) {}
-                }));
+                            @Override
+                            public void progress(int doneCount, int totalCount) {}
+                        }));
     }
 
     @Test
@@ -136,7 +137,7 @@ class ComparisonPlanTest {
         here.put("/app/a", "theirs");
         assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
-                .isInstanceOf(TaskFailure.Changed.class);
+                .matches(TaskFailure::isConflict);
         assertThat(here.value("/app/a")).contains("theirs");
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
@@ -31,11 +32,12 @@ class DeleteCountTest {
                 .with(ApiVersion.V3)
                 .as(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
-            assertThat(DeleteCount.of(session.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))
+            assertThat(DeleteCounter.count(
+                            session.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))
                     .isInstanceOfSatisfying(
                             DeleteCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
-            assertThat(DeleteCount.of(
+            assertThat(DeleteCounter.count(
                             session.keys(), List.of(TreePath.of("/d/own").deleteAll(OptionalLong.empty()))))
                     .isEqualTo(new DeleteCount.Exact(1, 0, true));
         }

@@ -95,9 +95,8 @@ class PlanRunTest {
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.failures())
                 .singleElement()
-                .isInstanceOfSatisfying(
-                        TaskFailure.Changed.class,
-                        changed -> assertThat(changed.key()).isEqualTo(Key.of("/a/k")));
+                .matches(TaskFailure::isConflict)
+                .returns(Key.of("/a/k"), TaskFailure::key);
         assertThat(keys.value("/a/k")).contains("theirs");
         assertThat(keys.value("/b/k")).contains("1");
     }
@@ -289,13 +288,13 @@ class PlanRunTest {
         keys.put("/b", "theirs");
         TaskReport report = kit.clock()
                 .call(() -> new PlanRun(
-                                keys,
+                                TreePlanner.destination(keys),
                                 PlanRows.deleting(List.of(first, second, directory), OptionalLong.empty()),
                                 limits,
                                 kit.clock())
                         .run(new Watcher(_ -> false)));
         assertThat(report.doneCount()).isEqualTo(2);
-        assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+        assertThat(report.failures()).singleElement().matches(TaskFailure::isConflict);
         assertThat(keys.paths()).containsExactly("/b");
     }
 
@@ -330,7 +329,7 @@ class PlanRunTest {
 
     private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
         return kit.clock()
-                .call(() -> new PlanRun(keys, plan.with(onExisting), limits, kit.clock())
+                .call(() -> new PlanRun(TreePlanner.destination(keys), plan.with(onExisting), limits, kit.clock())
                         .run(new Watcher(isCancelledAfter)));
     }
 

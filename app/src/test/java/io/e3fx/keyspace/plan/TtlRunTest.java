@@ -22,7 +22,6 @@ import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -97,8 +96,7 @@ class TtlRunTest {
         keys.use(api);
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/gone", "/a");
-        assertThat(report.failures())
-                .containsExactly(new TaskFailure.Changed(Key.of("/gone"), Optional.empty(), Optional.empty()));
+        assertThat(report.failures()).containsExactly(TaskFailure.gone(Key.of("/gone")));
         assertThat(report.doneCount()).isEqualTo(1);
     }
 
@@ -109,7 +107,7 @@ class TtlRunTest {
         keys.put("/a", "1");
         keys.traffic().beforeEach(SentRequest::isWrite, _ -> keys.put("/a", "theirs"));
         TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/a");
-        assertThat(report.failures()).hasOnlyElementsOfType(TaskFailure.Changed.class);
+        assertThat(report.failures()).singleElement().matches(TaskFailure::isConflict);
         assertThat(keys.value("/a")).contains("theirs");
     }
 

@@ -210,10 +210,15 @@ class JournaledKeysTest {
         cluster.put("/k", "theirs");
         TaskReport report = undo();
         assertThat(report.doneCount()).isZero();
-        assertThat(report.failures()).singleElement().isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-            assertThat(changed.wanted().flatMap(Stored::value)).contains(Bytes.of("1"));
-            assertThat(changed.now().flatMap(Stored::value)).contains(Bytes.of("theirs"));
-        });
+        assertThat(report.failures())
+                .singleElement()
+                .isInstanceOfSatisfying(TaskFailure.Unsuccessful.class, changed -> {
+                    assertThat(changed.wanted().flatMap(Stored::value)).contains(Bytes.of("1"));
+                    assertThat(((WriteOutcome.Conflict) changed.outcome())
+                                    .current()
+                                    .flatMap(Stored::value))
+                            .contains(Bytes.of("theirs"));
+                });
         assertThat(cluster.value("/k")).contains("theirs");
         assertThat(journalHolder.journal().nextUndo())
                 .as("the next undo skips this entry")
@@ -227,7 +232,7 @@ class JournaledKeysTest {
         long read = cluster.put("/k", "1").node().modRevision();
         keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(read)));
         cluster.put("/k", "theirs");
-        assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+        assertThat(undo().failures()).singleElement().matches(TaskFailure::isConflict);
         assertThat(cluster.value("/k")).contains("theirs");
     }
 
@@ -351,7 +356,7 @@ class JournaledKeysTest {
         assertThat(cluster.node("/d").flatMap(KeyNode::ttl)).isEmpty();
         redo();
         cluster.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(5)));
-        assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+        assertThat(undo().failures()).singleElement().matches(TaskFailure::isConflict);
     }
 
     @ParameterizedTest

@@ -121,7 +121,10 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 .isEqualTo(edits.stream()
                         .collect(Collectors.groupingBy(ModelPlans::effect, Collectors.summingInt(_ -> 1))));
         return new ModelOperation(
-                name, edits.stream().map(List::of).toList(), true, access -> new PlanRun(access, plan, LIMITS, CLOCK));
+                name,
+                edits.stream().map(List::of).toList(),
+                true,
+                access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, CLOCK));
     }
 
     private static KeyTally.Effect effect(Edit edit) {

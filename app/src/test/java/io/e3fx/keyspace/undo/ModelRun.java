@@ -344,7 +344,10 @@ final class ModelRun {
         int applied = verdict.applied().size();
         int possible = applied + verdict.preempted().size();
         assertThat(report.end()).isEqualTo(TaskReport.End.COMPLETE);
-        assertThat(report.failures()).as("outcomes are resolved").noneMatch(TaskFailure.Unknown.class::isInstance);
+        assertThat(report.failures())
+                .as("outcomes are resolved")
+                .noneMatch(
+                        failure -> failure instanceof TaskFailure.Unsuccessful(var _, WriteOutcome.Unknown _, var _));
         boolean isOneStep = !countsGroups && report.totalCount() == 1;
         assertThat(report.doneCount())
                 .as("steps reported as done")
@@ -409,7 +412,7 @@ final class ModelRun {
                 kind + " " + source + " to " + target + ", " + onExisting,
                 requested,
                 true,
-                access -> new PlanRun(access, plan.with(onExisting), LIMITS, CLOCK));
+                access -> new PlanRun(TreePlanner.destination(access), plan.with(onExisting), LIMITS, CLOCK));
     }
 
     private ModelOperation delete(String path, Map<String, Entry> shown) throws Exception {
@@ -422,7 +425,8 @@ final class ModelRun {
                 "DELETE " + path,
                 requested,
                 false,
-                access -> new PlanRun(access, PlanRows.deleting(List.of(node), revision), LIMITS, CLOCK));
+                access -> new PlanRun(
+                        TreePlanner.destination(access), PlanRows.deleting(List.of(node), revision), LIMITS, CLOCK));
     }
 
     /** Returns an operation that either saves a key as the editor does, or creates a key with a TTL. */

@@ -95,7 +95,11 @@ abstract class MutationModelIT {
                                 Transfer.to(Plan.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")),
                                 _ -> {});
                 kit.clock()
-                        .call(() -> new PlanRun(v2, plan.with(OnExisting.OVERWRITE), limits, InstantSource.system())
+                        .call(() -> new PlanRun(
+                                        TreePlanner.destination(v2),
+                                        plan.with(OnExisting.OVERWRITE),
+                                        limits,
+                                        InstantSource.system())
                                 .run(new ModelRun.Unwatched()));
             }
             assertThat(destination.traffic().takeRequests())

@@ -129,7 +129,8 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
 
             assertThat(run(restore(1, _ -> "/huge", 3_000_000, _ -> 0)).failures())
                     .singleElement()
-                    .isInstanceOf(TaskFailure.Failed.class);
+                    .matches(failure ->
+                            failure instanceof TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected _, var _));
         }
     }
 

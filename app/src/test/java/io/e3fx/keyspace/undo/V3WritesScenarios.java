@@ -233,7 +233,10 @@ abstract class V3WritesScenarios {
         OperationLimits tooSmall = new OperationLimits(new ReadBounds(2, 100), 1, 5, 100);
 
         TaskReport report = new PlanRun(
-                        task(Activity.DELETE), PlanRows.deleting(List.of(read("/d")), previewed), tooSmall, clock)
+                        TreePlanner.destination(task(Activity.DELETE)),
+                        PlanRows.deleting(List.of(read("/d")), previewed),
+                        tooSmall,
+                        clock)
                 .run(MONITOR);
 
         assertThat(report.applied()).isEqualTo(KeyTally.NONE);
@@ -304,7 +307,14 @@ abstract class V3WritesScenarios {
         put("/a/b/b/k", "lower");
 
         Plan plan = plan(Kind.MOVE, "/a/b", "/a");
-        assertAllDone(new PlanRun(task(Activity.MOVE), plan.with(OnExisting.OVERWRITE), LIMITS, clock).run(MONITOR), 2);
+        assertAllDone(
+                new PlanRun(
+                                TreePlanner.destination(task(Activity.MOVE)),
+                                plan.with(OnExisting.OVERWRITE),
+                                LIMITS,
+                                clock)
+                        .run(MONITOR),
+                2);
         assertThat(List.of(value("/a/k"), value("/a/b/k"))).containsExactly("upper", "lower");
 
         assertAllDone(take(Direction.UNDO), 2);
@@ -474,7 +484,11 @@ abstract class V3WritesScenarios {
 
     PlanRun deletion(String directory) throws EtcdException, InterruptedException {
         OptionalLong revision = session.revision();
-        return new PlanRun(task(Activity.DELETE), PlanRows.deleting(List.of(read(directory)), revision), LIMITS, clock);
+        return new PlanRun(
+                TreePlanner.destination(task(Activity.DELETE)),
+                PlanRows.deleting(List.of(read(directory)), revision),
+                LIMITS,
+                clock);
     }
 
     private long putLeased(String... paths) throws Exception {
@@ -505,7 +519,7 @@ abstract class V3WritesScenarios {
 
     TaskReport run(Plan plan) {
         KeyAccess task = task(plan.kind() == Kind.MOVE ? Activity.MOVE : Activity.COPY);
-        return new PlanRun(task, plan.with(OnExisting.STOP), LIMITS, clock).run(MONITOR);
+        return new PlanRun(TreePlanner.destination(task), plan.with(OnExisting.STOP), LIMITS, clock).run(MONITOR);
     }
 
     TaskReport take(Direction direction) {

@@ -86,7 +86,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         }
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
-        if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
+        if (member.origin() == MemberLayout.Origin.INITIAL && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
         return new NodeCommand(
@@ -112,7 +112,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
 
     private static String state(MemberLayout member) {
         return switch (member.origin()) {
-            case FOUNDER -> "new";
+            case INITIAL -> "new";
             case JOINED -> "existing";
         };
     }

@@ -3,8 +3,10 @@ package io.e3fx.launcher.transfer;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.formats.SpooledFile;
@@ -34,7 +36,7 @@ import java.util.function.Consumer;
 public final class FileImport {
 
     private final SpooledFile file;
-    private final KeyAccess keys;
+    private final Destination destination;
     private final BooleanSupplier isCancelled;
     private final long revision;
 
@@ -46,7 +48,8 @@ public final class FileImport {
         this.file = file;
         this.isCancelled = isCancelled;
         revision = client.confirm().etcdIndex().orElse(0);
-        keys = client.keys().withRetries(isCancelled);
+        KeyValues keys = client.keys().withRetries(isCancelled);
+        destination = new FlatDestination(keys, keys.revisions().orElseThrow());
     }
 
     /** Plans all batches without writing. */
@@ -90,17 +93,17 @@ public final class FileImport {
     }
 
     private static boolean isConflict(TaskFailure failure) {
-        return failure instanceof TaskFailure.Exists || failure instanceof TaskFailure.Changed;
+        return failure instanceof TaskFailure.Exists || failure.isConflict();
     }
 
     private Plan plan(List<KeyEntry> batch) throws EtcdException, InterruptedException {
-        return new Planner(keys)
+        return new Planner(destination)
                 .plan(Plan.Kind.IMPORT, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant())
                 .with(OnExisting.OVERWRITE);
     }
 
     private TaskReport run(Plan plan) {
-        return new PlanRun(keys, plan, OperationLimits.defaults(), clock).run(new Job.Monitor() {
+        return new PlanRun(destination, plan, OperationLimits.defaults(), clock).run(new Job.Monitor() {
             @Override
             public boolean isCancelled() {
                 return isCancelled.getAsBoolean();

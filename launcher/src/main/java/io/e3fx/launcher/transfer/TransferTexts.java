@@ -1,5 +1,6 @@
 package io.e3fx.launcher.transfer;
 
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -22,8 +23,10 @@ public final class TransferTexts {
     public static String describe(TaskFailure failure) {
         return failure.key().bytes() + ": "
                 + switch (failure) {
-                    case TaskFailure.Failed failed -> FailureText.of(failed.failure());
-                    case TaskFailure.Unknown _ -> "no response, so it may have been written";
+                    case TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected(var cause), var _) ->
+                        FailureText.of(cause);
+                    case TaskFailure.Unsuccessful(var _, WriteOutcome.Unknown _, var _) ->
+                        "no response, so it may have been written";
                     case TaskFailure.Blocked _ -> "permission denied";
                     case TaskFailure.Expired _ -> "expired before it was written";
                     default -> "skipped, because another client changed it during the import";

@@ -29,7 +29,7 @@ class V3StatsTest {
                 V3Client client = client(member)) {
             Reply<MemberStats> reported = client.stats();
             assertThat(reported.value().id()).isEqualTo("2e1259d415f2a040");
-            assertThat(reported.value().role()).isEqualTo(MemberStats.Role.UNTOLD);
+            assertThat(reported.value().role()).isEqualTo(MemberStats.Role.UNKNOWN);
             assertThat(reported.raftTerm()).hasValue(2);
         }
     }
@@ -56,7 +56,7 @@ class V3StatsTest {
         };
         try (FakeEtcd member = new FakeEtcd(new RootOnlyMaintenance(), learner);
                 V3Client client = client(member)) {
-            assertThat(client.stats().value().role()).isEqualTo(MemberStats.Role.UNTOLD);
+            assertThat(client.stats().value().role()).isEqualTo(MemberStats.Role.UNKNOWN);
         }
     }
 

@@ -65,7 +65,7 @@ class MemberListTest {
         Files.writeString(Files.createDirectories(folder.resolve("member")).resolve("admin-token"), "token");
         MemberPorts ports = new MemberPorts(member.endpoint().uri().getPort(), PEER.getPort());
         return new MemberList(
-                List.of(new MemberLayout("etcd1", ports, MemberLayout.Origin.FOUNDER, folder, folder.resolve("log"))),
+                List.of(new MemberLayout("etcd1", ports, MemberLayout.Origin.INITIAL, folder, folder.resolve("log"))),
                 Duration.ofSeconds(deadlineSeconds));
     }
 }

@@ -158,7 +158,11 @@ final class V2StoreCodec {
 
     private static void write(Encoder out, V2Event event) throws IOException {
         out.constant(event.action());
-        out.constant(event.visibility());
+        out.text(
+                switch (event.visibility()) {
+                    case NOTIFIED -> "TOLD";
+                    case REFRESH -> "REFRESH";
+                });
         write(out, event.node());
         out.flag(event.prevNode().isPresent());
         if (event.prevNode().isPresent()) {
@@ -168,7 +172,11 @@ final class V2StoreCodec {
 
     private static V2Event readEvent(Decoder in) throws IOException {
         V2Event.Action action = in.constant(V2Event.Action.class);
-        V2Event.Visibility visibility = in.constant(V2Event.Visibility.class);
+        V2Event.Visibility visibility = switch (in.text()) {
+            case "TOLD" -> V2Event.Visibility.NOTIFIED;
+            case "REFRESH" -> V2Event.Visibility.REFRESH;
+            default -> throw new CorruptDataException("unknown Visibility");
+        };
         NodeImage node = readImage(in);
         return new V2Event(action, visibility, node, in.flag() ? Optional.of(readImage(in)) : Optional.empty());
     }

@@ -44,12 +44,9 @@ public record V2Event(Action action, Visibility visibility, NodeImage node, Opti
         }
     }
 
-    /**
-     * Whether watchers are notified; a refresh ({@code refresh=true}) is only recorded in the history. The constant
-     * names are stored in snapshots.
-     */
+    /** Whether watchers are notified; a refresh ({@code refresh=true}) is only recorded in the history. */
     public enum Visibility {
-        TOLD,
+        NOTIFIED,
         REFRESH
     }
 }

@@ -236,13 +236,13 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     private static boolean mayCreate(StoreError missing, Content content) {
-        return missing.code() == V2ErrorCode.KEY_NOT_FOUND && visibility(content) == Visibility.TOLD;
+        return missing.code() == V2ErrorCode.KEY_NOT_FOUND && visibility(content) == Visibility.NOTIFIED;
     }
 
     private KeyChange create(Action action, KeyPath path, Content content, Expiry expiry, Instant now) {
         long index = etcdIndex() + 1;
         TreeNode node = node(content, NOTHING, index, expiry);
-        V2Event event = new V2Event(action, Visibility.TOLD, NodeImage.of(path, node, now), Optional.empty());
+        V2Event event = new V2Event(action, Visibility.NOTIFIED, NodeImage.of(path, node, now), Optional.empty());
         Expirations next = expiry.isNever() ? expirations : expirations.plus(new ExpiringKey(expiry.at(), path));
         return done(Tree.put(root, path, node, index), next, event, Directory.ROOT);
     }
@@ -258,7 +258,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         List<ExpiringKey> gone = new ArrayList<>();
         Tree.forEachDue(path, old, gone::add);
         NodeImage after = NodeImage.removed(path, old, etcdIndex() + 1);
-        V2Event event = new V2Event(action, Visibility.TOLD, after, Optional.of(NodeImage.of(path, old, now)));
+        V2Event event = new V2Event(action, Visibility.NOTIFIED, after, Optional.of(NodeImage.of(path, old, now)));
         return done(Tree.remove(root, path), expirations.minusAll(gone), event, old);
     }
 
@@ -298,7 +298,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     private static Visibility visibility(Content content) {
         return switch (content) {
             case Content.Same(), Content.FolderInPlace() -> Visibility.REFRESH;
-            case Content.Folder(), Content.Value _ -> Visibility.TOLD;
+            case Content.Folder(), Content.Value _ -> Visibility.NOTIFIED;
         };
     }
 

@@ -63,7 +63,7 @@ class StateTest {
         assertThat(ready(THREE).v2().store().etcdIndex()).isEqualTo(7);
         assertThat(first.outcome())
                 .isEqualTo(new KeyOutcome.Done(new V2Event(
-                        V2Event.Action.SET, V2Event.Visibility.TOLD, file("/a", "1", 8), Optional.empty())));
+                        V2Event.Action.SET, V2Event.Visibility.NOTIFIED, file("/a", "1", 8), Optional.empty())));
     }
 
     @Test

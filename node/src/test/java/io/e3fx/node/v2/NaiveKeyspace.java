@@ -226,7 +226,7 @@ final class NaiveKeyspace {
         }
         Entry entry = new Entry(value, index, expiry);
         entries.put(path, entry);
-        Visibility visibility = before.isEmpty() ? Visibility.TOLD : visibility(content);
+        Visibility visibility = before.isEmpty() ? Visibility.NOTIFIED : visibility(content);
         return new V2Event(action, visibility, entry.image(path, now), before);
     }
 
@@ -248,7 +248,7 @@ final class NaiveKeyspace {
         entries.keySet().removeIf(other -> other.equals(path) || isBelow(other, path));
         NodeImage after =
                 new NodeImage(path, entry.isDirectory(), Optional.empty(), Expiry.NEVER, 0, index, entry.created);
-        return new V2Event(action, Visibility.TOLD, after, Optional.of(entry.image(path, now)));
+        return new V2Event(action, Visibility.NOTIFIED, after, Optional.of(entry.image(path, now)));
     }
 
     /** Returns the lookup error, if any: an ancestor that is a file, or the first missing segment. */
@@ -304,7 +304,7 @@ final class NaiveKeyspace {
     private static Visibility visibility(Content content) {
         return content instanceof Content.Same || content instanceof Content.FolderInPlace
                 ? Visibility.REFRESH
-                : Visibility.TOLD;
+                : Visibility.NOTIFIED;
     }
 
     private static boolean isBelow(KeyPath path, KeyPath above) {

@@ -170,11 +170,11 @@ final class V2StoreRun {
     }
 
     static V2Event event(Action action, NodeImage node) {
-        return new V2Event(action, Visibility.TOLD, node, Optional.empty());
+        return new V2Event(action, Visibility.NOTIFIED, node, Optional.empty());
     }
 
     static V2Event event(Action action, NodeImage node, NodeImage prevNode) {
-        return new V2Event(action, Visibility.TOLD, node, Optional.of(prevNode));
+        return new V2Event(action, Visibility.NOTIFIED, node, Optional.of(prevNode));
     }
 
     static V2Event refresh(Action action, NodeImage node, NodeImage prevNode) {

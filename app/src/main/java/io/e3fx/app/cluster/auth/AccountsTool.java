@@ -113,7 +113,7 @@ public final class AccountsTool implements Tool {
                                 action == Action.SIGN_IN && failure.is(EtcdException.Reason.PERMISSION_DENIED);
                         result.accept(Optional.of(
                                 isRejected
-                                        ? page.text("accounts.SIGN_IN.refused", input.name())
+                                        ? page.text("accounts.SIGN_IN.rejected", input.name())
                                         : page.describe(failure)));
                         if (action != Action.SIGN_IN) {
                             // Refresh even after a failure, because some of the changes may have been applied.

@@ -56,7 +56,7 @@ final class MemberMenu extends MenuButton {
     }
 
     static String reason(ClusterRejection rejection, Texts texts) {
-        return texts.get("refusal." + rejection.reason(), rejection.values().toArray());
+        return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
     private void list() {

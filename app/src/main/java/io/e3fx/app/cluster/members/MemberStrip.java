@@ -144,7 +144,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         }
         boolean isRoleUnknown = cluster.members().stream()
                 .anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
-        return texts.get(isRoleUnknown ? "members.leaderUntold" : "members.noLeader");
+        return texts.get(isRoleUnknown ? "members.leaderHidden" : "members.noLeader");
     }
 
     private static Label fact() {

@@ -16,6 +16,7 @@ import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Viewing;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
@@ -240,7 +241,7 @@ final class EditTransitions {
     private static EditState conflict(Saving saving, Optional<Stored> current) {
         Comparing comparing = new Comparing(saving.base(), saving.draft());
         boolean isIncomplete = current.filter(
-                        node -> node.lease() != 0 || node.value().isEmpty())
+                        node -> node.lease() != 0 || node.value().isEmpty() || KeyEntry.isMarker(node))
                 .isPresent();
         boolean mayBeStale = saving.theirs() instanceof Theirs.Changed(KeyNode seen)
                 && seen.modRevision() > current.map(Stored::modRevision).orElse(0L);

@@ -91,7 +91,7 @@ final class EditorBanner {
                     Banner.Tone.WARNING,
                     texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
                     texts.get("banner.changedAgain.sentence"),
-                    small("banner.mergeAnew", pages::merge));
+                    small("banner.mergeAgain", pages::merge));
         } else {
             banner.hide();
         }

@@ -340,7 +340,7 @@ public final class EditorViewModel {
 
     /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
     private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
-        Optional<Stored> current = access.get(base.path().key());
+        Optional<Stored> current = access.getAt(base.path()).map(KeyNode::stored);
         boolean isSame = current.filter(now ->
                         now.modRevision() == base.modRevision() && now.value().equals(base.value()))
                 .isPresent();

@@ -1,8 +1,7 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.keys.editor.TtlViewModel.Notice;
-import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.keys.editor.TtlViewModel.State;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
@@ -18,6 +17,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRun.Notice;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +120,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         Ticker ticking = new Ticker(scheduler, TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
-        subscriptions.add(model.outcomeProperty().subscribe(this::showOutcome));
+        subscriptions.add(model.stateProperty().subscribe(this::showState));
     }
 
     /**
@@ -152,7 +152,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     /** Disables the controls that change the TTL. */
     void setDenied(boolean isDenied) {
         typed.setDisable(isDenied);
-        showOutcome(model.outcomeProperty().get());
+        showState(model.stateProperty().get());
     }
 
     void show(KeyNode node) {
@@ -231,24 +231,24 @@ public final class TtlPane extends VBox implements AutoCloseable {
         return quiet.isSelected() ? Notice.QUIET : Notice.NOTIFY;
     }
 
-    private void showOutcome(Outcome outcome) {
-        boolean isWaiting = outcome instanceof Outcome.Waiting;
+    private void showState(State state) {
+        boolean isWaiting = state instanceof State.Waiting;
         set.setDisable(isWaiting || typed.isDisable());
         remove.setDisable(set.isDisable());
         steps.setDisable(set.isDisable());
         problem.setText(
-                switch (outcome) {
-                    case Outcome.Ok _, Outcome.Waiting _ -> "";
-                    case Outcome.LostBytes _ -> texts.get("ttl.lost");
-                    case Outcome.Failed wrong -> message(wrong);
+                switch (state) {
+                    case State.Idle _, State.Waiting _ -> "";
+                    case State.LostBytes _ -> texts.get("ttl.lost");
+                    case State.Failed failed -> message(failed);
                 });
     }
 
-    private String message(Outcome.Failed wrong) {
-        return switch (wrong.result()) {
+    private String message(State.Failed failed) {
+        return switch (failed.result()) {
             case WriteOutcome.Applied _ -> "";
             case WriteOutcome.Conflict _ ->
-                wrong.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
+                failed.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
             case WriteOutcome.Rejected(EtcdException reason) -> failureMessages.apply(reason);
             case WriteOutcome.Unknown(EtcdException reason) -> failureMessages.apply(reason);
         };

@@ -8,6 +8,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.keyspace.plan.TtlRun.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,25 +20,18 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** Changes the TTL of the displayed key or directory. Confined to the FX thread. */
 public final class TtlViewModel {
 
-    /** Whether watchers are notified of a TTL change. */
-    public enum Notice {
-        NOTIFY,
-        /** {@code refresh=true}: the value is not resent and watchers are not notified. */
-        QUIET
-    }
-
-    /** The outcome of the last change. Immutable. */
-    public sealed interface Outcome {
+    /** What the pane shows about the last change. Immutable. */
+    public sealed interface State {
         /** No change was requested, or it succeeded. */
-        record Ok() implements Outcome {}
+        record Idle() implements State {}
 
-        record Waiting() implements Outcome {}
+        record Waiting() implements State {}
 
         /** The change failed, or its outcome is unknown. */
-        record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements Outcome {}
+        record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements State {}
 
         /** The change was not sent because it would have corrupted binary data. */
-        record LostBytes() implements Outcome {}
+        record LostBytes() implements State {}
     }
 
     private final KeyAccess access;
@@ -45,7 +39,7 @@ public final class TtlViewModel {
     private final InstantSource clock;
     private final Runnable reload;
     private final BiConsumer<TreePath, Runnable> confirmDetach;
-    private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Ok());
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Idle());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
 
@@ -68,8 +62,8 @@ public final class TtlViewModel {
         this.reload = reload;
     }
 
-    public ReadOnlyObjectProperty<Outcome> outcomeProperty() {
-        return outcome.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
     }
 
     void show(KeyNode node) {
@@ -80,7 +74,7 @@ public final class TtlViewModel {
         }
         shown = Optional.of(node);
         if (isOther) {
-            outcome.set(new Outcome.Ok());
+            state.set(new State.Idle());
         }
     }
 
@@ -115,7 +109,7 @@ public final class TtlViewModel {
     public void remove() {
         shown.ifPresent(node -> {
             if (TtlRequests.sendsLostBytes(node)) {
-                outcome.set(new Outcome.LostBytes());
+                state.set(new State.LostBytes());
             } else {
                 send(node, TtlRequests.remove(node.stored()));
             }
@@ -126,7 +120,7 @@ public final class TtlViewModel {
         if (notice == Notice.QUIET) {
             send(node, TtlRequests.refresh(node.stored(), time));
         } else if (TtlRequests.sendsLostBytes(node)) {
-            outcome.set(new Outcome.LostBytes());
+            state.set(new State.LostBytes());
         } else {
             send(node, TtlRequests.set(node.stored(), time));
         }
@@ -141,22 +135,22 @@ public final class TtlViewModel {
     }
 
     private void sendConfirmed(Write write) {
-        if (outcome.get() instanceof Outcome.Waiting) {
+        if (state.get() instanceof State.Waiting) {
             return;
         }
-        outcome.set(new Outcome.Waiting());
+        state.set(new State.Waiting());
         background.run(() -> write(write), result -> {
-            outcome.set(result);
-            if (result instanceof Outcome.Failed) {
+            state.set(result);
+            if (result instanceof State.Failed) {
                 reload.run();
             }
         });
     }
 
-    private Outcome write(Write write) {
+    private State write(Write write) {
         WriteOutcome result = access.write(write);
         return result instanceof WriteOutcome.Applied
-                ? new Outcome.Ok()
-                : new Outcome.Failed(result, ConflictText.of(access, write.guard(), result));
+                ? new State.Idle()
+                : new State.Failed(result, ConflictText.of(access, write.guard(), result));
     }
 }

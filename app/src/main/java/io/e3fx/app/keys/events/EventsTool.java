@@ -64,7 +64,7 @@ public final class EventsTool implements Tool {
                 model,
                 watchButton(ui),
                 ui.toggle("pause", model.pausedProperty()),
-                ui.button("chosen", Icon.KEY, this::followSelected));
+                ui.button("selected", Icon.KEY, this::followSelected));
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);

@@ -18,6 +18,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.tree.DeleteCounter;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.control.Label;
@@ -118,7 +119,7 @@ final class DeleteDialog extends RequestDialog {
         plan = PlanRows.deleting(nodes, revision);
         Plan uncounted = plan;
         counting.request(
-                () -> uncounted.counted(access),
+                () -> uncounted.with(DeleteCounter.count(access, uncounted.deletes())),
                 this::showCount,
                 failure -> showMessage(
                         Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure),

@@ -15,6 +15,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -141,7 +142,7 @@ public final class NewNodeDialog extends RequestDialog {
         return switch (kind) {
             case KEY -> Write.create(key.key(), newValue, time);
             case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);
-            case IN_ORDER -> new Write.Append(key.key(), newValue, time);
+            case IN_ORDER -> new CreateInOrder(key.key(), newValue, time);
         };
     }
 

@@ -257,7 +257,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Confirms a plan and applies it as a task. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
-        run(label, plan.tally(), keys -> new PlanRun(keys, plan, LIMITS, context.clock()), whenAllDone);
+        run(
+                label,
+                plan.tally(),
+                keys -> new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock()),
+                whenAllDone);
     }
 
     /** Runs a job as a task and records all its changes as one journal entry. */

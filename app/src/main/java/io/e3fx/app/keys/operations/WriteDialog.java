@@ -59,7 +59,7 @@ final class WriteDialog extends RequestDialog {
     private final CheckBox refresh;
     private final CheckBox recursive;
     private final Label line = Nodes.paragraph("", "command-text");
-    private final Label response = Nodes.paragraph("", "write-answer");
+    private final Label response = Nodes.paragraph("", "write-response");
 
     /**
      * Prefills the form from the displayed key.
@@ -87,7 +87,7 @@ final class WriteDialog extends RequestDialog {
             prevIndex.setText(Long.toString(node.modRevision()));
         });
         line.setId("write-line");
-        response.setId("write-answer");
+        response.setId("write-response");
         Nodes.show(response, false);
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");

@@ -6,6 +6,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Parsed.Ready(new Write.Append(key.key(), Bytes.of(value), time.orElse(Ttl.NONE)));
+            case POST -> new Parsed.Ready(new CreateInOrder(key.key(), Bytes.of(value), time.orElse(Ttl.NONE)));
             case DELETE -> new Parsed.Ready(delete());
         };
     }

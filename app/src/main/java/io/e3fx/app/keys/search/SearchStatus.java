@@ -96,7 +96,7 @@ final class SearchStatus extends VBox {
             case State.Stopped _ -> page.text("search.stopped") + partial;
             case State.Failed(var failure) ->
                 page.text("search.failed", page.context().failureMessages().apply(failure)) + partial;
-            case State.Ended(End.Done(int denied)) when denied > 0 -> page.text("search.refused", denied, count);
+            case State.Ended(End.Done(int denied)) when denied > 0 -> page.text("search.denied", denied, count);
             case State.Ended(End.Done _) ->
                 page.text(now.isByPrefix() ? "search.prefixed" : "search.counted", count, now.scannedKeys());
             case State.Ended(End.FirstPage _) -> page.text("search.firstPage", now.scannedKeys());

@@ -31,9 +31,10 @@ public final class RestoredDrafts implements Drafts.Listener {
         page.host()
                 .warn(
                         switch (storageError) {
-                            case Drafts.StorageError.NotWritten(String problem) -> page.text("drafts.notKept", problem);
+                            case Drafts.StorageError.NotWritten(String problem) ->
+                                page.text("drafts.notSaved", problem);
                             case Drafts.StorageError.LimitExceeded(List<TreePath> keys) ->
-                                page.text("drafts.noRoom", keys.size(), keys.getFirst());
+                                page.text("drafts.overLimit", keys.size(), keys.getFirst());
                         });
     }
 

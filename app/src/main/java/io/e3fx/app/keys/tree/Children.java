@@ -1,11 +1,13 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The entries of one directory in display order: directories first, then keys, each sorted by name. Size and index
@@ -80,13 +82,14 @@ public final class Children {
         return new Children(directories.minus(key), keys.minus(key));
     }
 
-    /** Returns the hidden children of the directory, which are adjacent in sort order. */
-    List<TreeEntry> hidden(TreePath directory) {
-        TreePath first = directory.child("_");
-        List<TreeEntry> hidden = new ArrayList<>();
-        directories.forEachWhile(first, TreeEntry::isHidden, hidden::add);
-        keys.forEachWhile(first, TreeEntry::isHidden, hidden::add);
-        return hidden;
+    /** Returns the children of the directory whose names begin with the prefix. */
+    List<TreeEntry> startingWith(TreePath directory, Bytes prefix) {
+        TreePath first = directory.child(prefix.text());
+        Predicate<TreeEntry> matches = entry -> entry.key().name().startsWith(prefix);
+        List<TreeEntry> found = new ArrayList<>();
+        directories.forEachWhile(first, matches, found::add);
+        keys.forEachWhile(first, matches, found::add);
+        return found;
     }
 
     /** Visits all entries in display order. */

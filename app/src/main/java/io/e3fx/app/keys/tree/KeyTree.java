@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -71,27 +71,23 @@ public final class KeyTree {
     private final TreePMap<TreePath, Directory> directories;
 
     private final PVector<Change> recent;
-    private final boolean hasHiddenKeys;
+    private final Optional<Bytes> hiddenPrefix;
 
-    private KeyTree(TreePMap<TreePath, Directory> directories, PVector<Change> recent, boolean hasHiddenKeys) {
-        this.hasHiddenKeys = hasHiddenKeys;
+    private KeyTree(TreePMap<TreePath, Directory> directories, PVector<Change> recent, Optional<Bytes> hiddenPrefix) {
+        this.hiddenPrefix = hiddenPrefix;
         this.directories = directories;
 
         this.recent = recent;
     }
 
-    public static KeyTree empty() {
-        return empty(true);
-    }
-
-    /** Returns an empty tree. {@code hasHiddenKeys} is whether listings omit names that begin with an underscore. */
-    static KeyTree empty(boolean hasHiddenKeys) {
-        return new KeyTree(TreePMap.empty(), TreePVector.empty(), hasHiddenKeys);
+    /** Returns an empty tree. Listings omit the names that begin with {@code hiddenPrefix}, if it is present. */
+    public static KeyTree empty(Optional<Bytes> hiddenPrefix) {
+        return new KeyTree(TreePMap.empty(), TreePVector.empty(), hiddenPrefix);
     }
 
     /** Whether listings omit this key. */
     public boolean isHidden(TreePath key) {
-        return hasHiddenKeys && V2Names.isHidden(key);
+        return hiddenPrefix.isPresent() && key.name().startsWith(hiddenPrefix.get());
     }
 
     /** The directory, if all of it was loaded. */
@@ -142,8 +138,7 @@ public final class KeyTree {
     /** The hidden entries that are known in the directory. */
     List<TreeEntry> hidden(TreePath directory) {
         return listed(directory)
-                .filter(_ -> hasHiddenKeys)
-                .map(loaded -> loaded.children().hidden(directory))
+                .flatMap(loaded -> hiddenPrefix.map(prefix -> loaded.children().startingWith(directory, prefix)))
                 .orElse(List.of());
     }
 
@@ -203,7 +198,7 @@ public final class KeyTree {
 
     /** Discards the recent events, which are incomplete after a gap in the watch. */
     public KeyTree afterGap() {
-        return new KeyTree(directories, TreePVector.empty(), hasHiddenKeys);
+        return new KeyTree(directories, TreePVector.empty(), hiddenPrefix);
     }
 
     /** Applies the event. A directory that already reflects it is unchanged. */
@@ -256,7 +251,7 @@ public final class KeyTree {
         }
 
         KeyTree tree(PVector<Change> recent) {
-            return new KeyTree(directories, recent, hasHiddenKeys);
+            return new KeyTree(directories, recent, hiddenPrefix);
         }
 
         void put(TreePath path, Directory directory) {

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -60,15 +61,15 @@ public final class KeyTreeViewModel {
      * Creates a tree with nothing loaded.
      *
      * @param top the root of the displayed subtree
-     * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
+     * @param hiddenPrefix if present, listings and watches omit the names that begin with it
      */
     public KeyTreeViewModel(
             TreePath top,
-            boolean hasHiddenKeys,
+            Optional<Bytes> hiddenPrefix,
             KeyAccess access,
             Background background,
             Function<EtcdException, String> failureMessages) {
-        tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
+        tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hiddenPrefix));
         this.top = top;
 
         source = new AtomicReference<>(access);

@@ -6,7 +6,6 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -81,11 +80,6 @@ public record TreeEntry(
 
     public String name() {
         return key.label();
-    }
-
-    /** Whether the name begins with an underscore, so that v2 listings omit this entry. */
-    public boolean isHidden() {
-        return V2Names.isHidden(key);
     }
 
     /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */

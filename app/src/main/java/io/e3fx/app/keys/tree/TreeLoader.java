@@ -144,7 +144,7 @@ public final class TreeLoader {
     void clear() {
         loads.cancelAll();
         placeholders.clear();
-        tree.set(KeyTree.empty(false));
+        tree.set(KeyTree.empty(Optional.empty()));
     }
 
     /**

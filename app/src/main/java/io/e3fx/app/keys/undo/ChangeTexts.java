@@ -3,9 +3,8 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.ClientException;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -79,27 +78,33 @@ public final class ChangeTexts {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isFatal))
                 .map(failure ->
-                        summary + "\n" + texts.get("changes.notTaken", key(failure.key()), describeFailure(failure)))
+                        summary + "\n" + texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
                 .orElse(summary);
     }
 
     /** Explains why a key was left unchanged. */
     public String describeFailure(TaskFailure failure) {
         return switch (failure) {
-            case TaskFailure.Changed(var _, var _, var now) ->
-                texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
-            case TaskFailure.PrefixChanged _ -> texts.get("trouble.changed");
-            case TaskFailure.Exists _ -> texts.get("trouble.exists");
+            case TaskFailure.Unsuccessful write -> describe(write.outcome());
+            case TaskFailure.PrefixChanged _ -> texts.get("taskFailure.changed");
+            case TaskFailure.Exists _ -> texts.get("taskFailure.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, separator, texts);
-            case TaskFailure.HiddenKeysRemain _ -> texts.get("trouble.hidden");
-            case TaskFailure.Expired _ -> texts.get("trouble.ranOut");
-            case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
-            case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
+            case TaskFailure.HiddenKeysRemain _ -> texts.get("taskFailure.hidden");
+            case TaskFailure.Expired _ -> texts.get("taskFailure.expired");
+            case TaskFailure.UnknownTtl _ -> texts.get("taskFailure.unknownTtl");
+            case TaskFailure.Permanent _ -> texts.get("taskFailure.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
-            case TaskFailure.Impossible(var _, UndoRejection blocker) -> texts.get("obstacle." + blocker);
-            case TaskFailure.Failed(var _, var problem) -> failureMessages.apply(problem);
-            case TaskFailure.Unknown _ ->
-                failureMessages.apply(new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, ""));
+            case TaskFailure.Impossible(var _, UndoRejection blocker) -> texts.get("undoRejection." + blocker);
+        };
+    }
+
+    private String describe(WriteOutcome outcome) {
+        return switch (outcome) {
+            case WriteOutcome.Applied _ -> throw new IllegalArgumentException("not a failure");
+            case WriteOutcome.Conflict(var _, var current) ->
+                texts.get(current.isPresent() ? "taskFailure.changed" : "taskFailure.gone");
+            case WriteOutcome.Rejected(var failure) -> failureMessages.apply(failure);
+            case WriteOutcome.Unknown(var failure) -> failureMessages.apply(failure);
         };
     }
 

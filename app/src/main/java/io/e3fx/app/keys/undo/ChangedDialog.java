@@ -7,9 +7,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 
 /** Shows an undo conflict: the value that undo would have written, next to the value that another client wrote. */
@@ -17,20 +17,20 @@ final class ChangedDialog {
 
     private ChangedDialog() {}
 
-    static void show(Page page, TaskFailure.Changed changed) {
+    static void show(Page page, WriteOutcome.Conflict conflict, Optional<Stored> wanted) {
         Texts texts = page.context().texts();
         ComparisonView comparison = new ComparisonView(page.context().background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(
-                texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
-                value(changed.wanted()),
-                value(changed.now()));
+                texts.get("changes.conflict.sides", side(wanted, texts), side(conflict.current(), texts)),
+                value(wanted),
+                value(conflict.current()));
         Form form = page.form(Icon.WARNING, "changes.conflict");
         form.widen();
         form.onClosed(comparison::close);
-        form.add(Nodes.label(page.cluster().access().display(changed.key()), "dialog-path"))
+        form.add(Nodes.label(page.cluster().access().display(conflict.key()), "dialog-path"))
                 .add(comparison)
-                .confirm(() -> ChangesTool.reveal(page, changed.key()));
+                .confirm(() -> ChangesTool.reveal(page, conflict.key()));
     }
 
     private static Bytes value(Optional<Stored> node) {

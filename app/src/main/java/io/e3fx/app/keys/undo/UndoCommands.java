@@ -3,6 +3,7 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -96,14 +97,18 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {
-            page.host().warn(texts.withReason(page.text("changes.notTaken", subject, texts.report(report)), report));
+            page.host().warn(texts.withReason(page.text("changes.notApplied", subject, texts.report(report)), report));
         }
     }
 
     private void showResult(String subject, TaskFailure failure) {
-        String message = page.text("changes.notTaken", subject, texts.describeFailure(failure));
-        if (failure instanceof TaskFailure.Changed changed) {
-            page.host().warn(message, page.text("changes.conflict.show"), () -> ChangedDialog.show(page, changed));
+        String message = page.text("changes.notApplied", subject, texts.describeFailure(failure));
+        if (failure instanceof TaskFailure.Unsuccessful(var _, WriteOutcome.Conflict conflict, var wanted)) {
+            page.host()
+                    .warn(
+                            message,
+                            page.text("changes.conflict.show"),
+                            () -> ChangedDialog.show(page, conflict, wanted));
         } else {
             page.host().warn(message);
         }

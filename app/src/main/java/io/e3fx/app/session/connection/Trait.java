@@ -7,8 +7,6 @@ import java.util.Set;
 public enum Trait {
     /** Directories are entries: they can be created, be empty and have a TTL. Otherwise they are a view of prefixes. */
     DIRECTORIES,
-    /** Listings and watches omit names that begin with an underscore. */
-    HIDDEN_KEYS,
     /** Keys are normalized paths and values are text. Otherwise both are arbitrary bytes. */
     TEXT_PATHS,
     /** A TTL can be renewed without notifying watchers. */
@@ -20,7 +18,7 @@ public enum Trait {
 
     static Set<Trait> of(ApiVersion api) {
         return switch (api) {
-            case V2 -> Set.of(DIRECTORIES, HIDDEN_KEYS, TEXT_PATHS, SILENT_REFRESH);
+            case V2 -> Set.of(DIRECTORIES, TEXT_PATHS, SILENT_REFRESH);
             case V3 -> Set.of(LEASES, RANGE_PERMISSIONS);
         };
     }

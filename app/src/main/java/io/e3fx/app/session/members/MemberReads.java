@@ -8,6 +8,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
@@ -33,9 +34,10 @@ public interface MemberReads {
 
     private static Replica readFrom(ClusterClient member, TreePath key) throws EtcdException, InterruptedException {
         try {
+            boolean isV3 = member.keys().revisions().isPresent();
             Reply<Optional<Stored>> reply = member.readSerializable(key.key());
             return new Replica(
-                    reply.value().map(stored -> KeyNode.of(key, stored)),
+                    reply.value().map(stored -> isV3 ? Markers.node(key, stored) : KeyNode.of(key, stored)),
                     reply.etcdIndex().orElse(0));
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {

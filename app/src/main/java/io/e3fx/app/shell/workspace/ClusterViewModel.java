@@ -104,7 +104,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
         keys = new KeyTreeViewModel(
                 session.access().start(),
-                session.has(Trait.HIDDEN_KEYS),
+                access().hiddenPrefix(),
                 access(),
                 context.background(),
                 context.failureMessages());
@@ -296,7 +296,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     /** Applies one of the app's own changes that a watch on the root does not report. */
     private void acceptSilent(Event event) {
-        if (!session.has(Trait.HIDDEN_KEYS) && !session.has(Trait.SILENT_REFRESH)) {
+        if (access().hiddenPrefix().isEmpty() && !session.has(Trait.SILENT_REFRESH)) {
             return;
         }
         keys.acceptSilent(event);

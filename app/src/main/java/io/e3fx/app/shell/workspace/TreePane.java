@@ -51,7 +51,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
 
     private final Button firstKey;
-    private final Label selectionCount = Nodes.paragraph("", "tree-chosen");
+    private final Label selectionCount = Nodes.paragraph("", "tree-selected");
     private final Button showOther;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -205,10 +205,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         if (count > 1) {
             selectionCount.setText(
                     now.isPartial()
-                            ? texts.get("tree.chosen.partial", count)
+                            ? texts.get("tree.selected.partial", count)
                             : now.omittedCount() == 0
-                                    ? texts.get("tree.chosen", count)
-                                    : texts.get("tree.chosen.most", count, now.omittedCount()));
+                                    ? texts.get("tree.selected", count)
+                                    : texts.get("tree.selected.most", count, now.omittedCount()));
         }
     }
 

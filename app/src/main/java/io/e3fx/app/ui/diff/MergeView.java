@@ -186,8 +186,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         choices.setAlignment(Pos.CENTER_LEFT);
         choices.getStyleClass().add("merge-choices");
         for (Resolution resolution : Resolution.values()) {
-            ToggleButton button = new ToggleButton(texts.get("merge.answer." + resolution));
-            button.setId("answer-" + resolution);
+            ToggleButton button = new ToggleButton(texts.get("merge.resolution." + resolution));
+            button.setId("resolution-" + resolution);
             button.getStyleClass().add(Styles.SMALL);
             button.setOnAction(_ -> model.ifPresent(merge -> merge.choose(resolution)));
             resolutionButtons.put(resolution, button);

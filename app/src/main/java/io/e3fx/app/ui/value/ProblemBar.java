@@ -105,16 +105,17 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                showMessage(Icon.WARNING, texts.get("value.refused." + impossible.reason(), formatName(now)));
+                showMessage(Icon.WARNING, texts.get("value.rejected." + impossible.reason(), formatName(now)));
             case ConversionFailure.InvalidText invalidText ->
                 showMessage(
                         Icon.WARNING,
-                        texts.get("value.refused.charset", invalidText.charset().name()));
-            case ConversionFailure.ReadOnlyView _ -> showMessage(Icon.WARNING, texts.get("value.refused.view"));
-            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, texts.get("value.refused.corrupt"));
+                        texts.get(
+                                "value.rejected.charset", invalidText.charset().name()));
+            case ConversionFailure.ReadOnlyView _ -> showMessage(Icon.WARNING, texts.get("value.rejected.view"));
+            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, texts.get("value.rejected.corrupt"));
             case ConversionFailure.InvalidInput _ ->
-                showMessage(Icon.ERROR, texts.get("value.refused.typed." + now.display()));
-            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, texts.get("value.refused.base64"));
+                showMessage(Icon.ERROR, texts.get("value.rejected.typed." + now.display()));
+            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, texts.get("value.rejected.base64"));
         }
     }
 

@@ -42,7 +42,7 @@ class KeyTreeViewTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
-            false,
+            Optional.empty(),
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);

@@ -46,7 +46,7 @@ class LinesPaneTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
-            false,
+            Optional.empty(),
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);

@@ -91,8 +91,8 @@ class EditorViewTest implements EditorActions {
         robot.clickOn("Merge\u2026");
         assertThat(robot.lookup("#use-merged").queryButton().isDisabled()).isTrue();
         assertThat(shown(robot)).contains("Conflict 1 of 2, 2 unresolved");
-        robot.clickOn("#answer-BOTH");
-        robot.clickOn("#answer-THEIRS");
+        robot.clickOn("#resolution-BOTH");
+        robot.clickOn("#resolution-THEIRS");
         assertThat(shown(robot)).contains("all resolved");
         robot.clickOn("#use-merged");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n"));
@@ -115,7 +115,7 @@ class EditorViewTest implements EditorActions {
     void cancelledMergeKeepsDraft(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
-        robot.clickOn("Merge\u2026").clickOn("#answer-THEIRS").clickOn("#cancel-merge");
+        robot.clickOn("Merge\u2026").clickOn("#resolution-THEIRS").clickOn("#cancel-merge");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("mine\n"));
         assertThat(robot.lookup("#use-merged").tryQuery()).isEmpty();
     }
@@ -159,7 +159,7 @@ class EditorViewTest implements EditorActions {
     void replaceDuringMergeChangesOnlyTheResult(FxRobot robot) {
         edit(robot, "x\nb\nc\n", "x\nb\nc mine\n");
         theyWrite(robot, "x\nb\nc theirs\n");
-        robot.clickOn("Merge\u2026").clickOn("#answer-BOTH");
+        robot.clickOn("Merge\u2026").clickOn("#resolution-BOTH");
         robot.interact(() -> view.shownFinder().orElseThrow().replace());
         robot.write("c ");
         assertThat(shown(robot)).contains("1 of 2");

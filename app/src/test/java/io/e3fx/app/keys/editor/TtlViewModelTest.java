@@ -2,8 +2,7 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.editor.TtlViewModel.Notice;
-import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.keys.editor.TtlViewModel.State;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -18,6 +17,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.keyspace.plan.TtlRun.Notice;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ class TtlViewModelTest {
         assertThat(last())
                 .isEqualTo(new Write.Put(
                         Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
-        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Ok());
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Idle());
     }
 
     @Test
@@ -95,10 +95,10 @@ class TtlViewModelTest {
         show("/k", Ttl.NONE);
         keys.put("/k", "theirs");
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
-        assertThat(model.outcomeProperty().get())
+        assertThat(model.stateProperty().get())
                 .isInstanceOfSatisfying(
-                        Outcome.Failed.class,
-                        wrong -> assertThat(wrong.result()).isInstanceOf(WriteOutcome.Conflict.class));
+                        State.Failed.class,
+                        failed -> assertThat(failed.result()).isInstanceOf(WriteOutcome.Conflict.class));
         assertThat(reads).hasValue(1);
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
     }
@@ -110,8 +110,8 @@ class TtlViewModelTest {
         show("/k", Ttl.NONE);
         keys.delete("/k");
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
-        assertThat(model.outcomeProperty().get())
-                .isEqualTo(new Outcome.Failed(
+        assertThat(model.stateProperty().get())
+                .isEqualTo(new State.Failed(
                         new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
                         Optional.of(new ConflictText("problem.100", TreePath.of("/k")))
                                 .filter(_ -> api == ApiVersion.V2)));
@@ -123,7 +123,7 @@ class TtlViewModelTest {
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.NOTIFY);
-        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.LostBytes());
+        assertThat(model.stateProperty().get()).isEqualTo(new State.LostBytes());
         model.remove();
         assertThat(keys.takeWrites()).isEmpty();
         model.set(Duration.ofSeconds(60), Notice.QUIET);

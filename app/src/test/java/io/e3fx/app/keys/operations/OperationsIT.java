@@ -203,15 +203,18 @@ abstract class OperationsIT {
         set("/a/k", "1");
         Plan plan = plan(Kind.MOVE);
         try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"), api)) {
-            TaskReport report =
-                    new PlanRun(nobody.keys(), plan.with(OnExisting.STOP), LIMITS, clock).run(new Watcher(_ -> false));
+            TaskReport report = new PlanRun(
+                            TreePlanner.destination(nobody.keys()), plan.with(OnExisting.STOP), LIMITS, clock)
+                    .run(new Watcher(_ -> false));
             assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
             assertThat(report.failures())
                     .first()
                     .isInstanceOfSatisfying(
-                            TaskFailure.Failed.class,
-                            failed ->
-                                    assertThat(failed.failure().reason()).isEqualTo(EtcdException.Reason.UNREACHABLE));
+                            TaskFailure.Unsuccessful.class,
+                            failed -> assertThat(((WriteOutcome.Rejected) failed.outcome())
+                                            .failure()
+                                            .reason())
+                                    .isEqualTo(EtcdException.Reason.UNREACHABLE));
         }
         assertThat(read("/a/k").value()).contains(Bytes.of("1"));
     }
@@ -226,7 +229,11 @@ abstract class OperationsIT {
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         UndoViewModel changes = new UndoViewModel(keys, new TasksViewModel(background), background, clock, _ -> {});
         KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        assertThat(new PlanRun(together, plan(Kind.MOVE).with(OnExisting.STOP), LIMITS, clock)
+        assertThat(new PlanRun(
+                                TreePlanner.destination(together),
+                                plan(Kind.MOVE).with(OnExisting.STOP),
+                                LIMITS,
+                                clock)
                         .run(new Watcher(_ -> false))
                         .isAllDone())
                 .isTrue();
@@ -235,9 +242,12 @@ abstract class OperationsIT {
         assertThat(undone.reports).hasSize(1);
         assertThat(undone.reports.getFirst().failures())
                 .anySatisfy(failure -> assertThat(failure)
-                        .isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
+                        .isInstanceOfSatisfying(TaskFailure.Unsuccessful.class, changed -> {
                             assertThat(changed.key()).isEqualTo(Key.of("/b/k"));
-                            assertThat(changed.now().flatMap(Stored::value)).contains(Bytes.of("theirs"));
+                            assertThat(((WriteOutcome.Conflict) changed.outcome())
+                                            .current()
+                                            .flatMap(Stored::value))
+                                    .contains(Bytes.of("theirs"));
                         }));
         assertThat(values("/b")).containsOnlyKeys("/b/k");
         assertThat(read("/b/k").value()).contains(Bytes.of("theirs"));
@@ -255,10 +265,12 @@ abstract class OperationsIT {
         set("/a/d/l", "2", new Ttl.Seconds(300));
         set("/b/k", "old");
         List<Function<KeyAccess, Job>> operations = List.of(
-                access -> new PlanRun(access, plan(Kind.COPY).with(OnExisting.OVERWRITE), LIMITS, clock),
-                access -> new PlanRun(access, plan(Kind.MOVE).with(OnExisting.OVERWRITE), LIMITS, clock),
                 access -> new PlanRun(
-                        access,
+                        TreePlanner.destination(access), plan(Kind.COPY).with(OnExisting.OVERWRITE), LIMITS, clock),
+                access -> new PlanRun(
+                        TreePlanner.destination(access), plan(Kind.MOVE).with(OnExisting.OVERWRITE), LIMITS, clock),
+                access -> new PlanRun(
+                        TreePlanner.destination(access),
                         PlanRows.deleting(List.of(read("/a"), read("/b/k")), OptionalLong.empty()),
                         LIMITS,
                         clock));
@@ -413,7 +425,8 @@ abstract class OperationsIT {
     }
 
     private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
-        return new PlanRun(keys, plan.with(onExisting), LIMITS, clock).run(new Watcher(isCancelledAfter));
+        return new PlanRun(TreePlanner.destination(keys), plan.with(onExisting), LIMITS, clock)
+                .run(new Watcher(isCancelledAfter));
     }
 
     private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {

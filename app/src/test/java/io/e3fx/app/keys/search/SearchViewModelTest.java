@@ -19,6 +19,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +48,8 @@ class SearchViewModelTest {
             new FxMailbox(kit.clock(), kit.clock().include(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private KeySource source = new KeySource.Live(keys);
-    private final SearchViewModel model = new SearchViewModel(() -> source, KeyTree::empty, '/', background);
+    private final SearchViewModel model =
+            new SearchViewModel(() -> source, () -> KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)), '/', background);
 
     private void use(ApiVersion api) {
         keys.use(api);

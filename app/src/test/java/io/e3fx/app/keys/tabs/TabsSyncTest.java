@@ -26,7 +26,7 @@ class TabsSyncTest {
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final KeyTreeViewModel keys =
-            new KeyTreeViewModel(TreePath.ROOT, false, access, background, Object::toString);
+            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), access, background, Object::toString);
     private final EditorViewModel editor = new EditorViewModel(access, background, kit.clock(), keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
 

@@ -21,6 +21,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +58,12 @@ class KeyTreeBenchmark {
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final GeneratedKeys keys = new GeneratedKeys();
-    private final KeyTreeViewModel model =
-            new KeyTreeViewModel(TreePath.ROOT, true, keys, new Background(executor, mailbox), Object::toString);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            TreePath.ROOT,
+            Optional.of(V2Names.HIDDEN_PREFIX),
+            keys,
+            new Background(executor, mailbox),
+            Object::toString);
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;

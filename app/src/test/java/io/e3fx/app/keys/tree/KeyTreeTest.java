@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyTreeTest {
 
-    private final KeyTree loaded = KeyTree.empty()
+    private final KeyTree loaded = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX))
             .loaded(TreePath.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 10)
             .loaded(TreePath.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
             .loaded(TreePath.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
@@ -34,7 +35,8 @@ class KeyTreeTest {
 
     @Test
     void ignoresKeyInUnloadedDirectory() {
-        KeyTree some = KeyTree.empty().loaded(TreePath.ROOT, of(directory("/d", 4)), 10);
+        KeyTree some =
+                KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)).loaded(TreePath.ROOT, of(directory("/d", 4)), 10);
         KeyTree.Step step = some.apply(set(key("/d/new", "v", 11)));
         assertThat(step.directories()).isEmpty();
         assertThat(names(step.tree(), "/")).containsExactly("d");

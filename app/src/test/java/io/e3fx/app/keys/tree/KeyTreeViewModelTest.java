@@ -15,6 +15,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class KeyTreeViewModelTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
-            true,
+            Optional.of(V2Names.HIDDEN_PREFIX),
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
@@ -88,7 +90,7 @@ class KeyTreeViewModelTest {
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
                 TreePath.of(top),
-                true,
+                Optional.of(V2Names.HIDDEN_PREFIX),
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 Object::toString);
@@ -222,7 +224,8 @@ class KeyTreeViewModelTest {
     void underscoreKeyIsOrdinaryInV3() {
         List<Runnable> reads = new ArrayList<>();
         Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
-        KeyTreeViewModel plain = new KeyTreeViewModel(TreePath.ROOT, false, keys, background, Object::toString);
+        KeyTreeViewModel plain =
+                new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), keys, background, Object::toString);
         keys.put("/a", "1");
         plain.reveal(TreePath.of("/_gone"));
         reads.removeFirst().run();
@@ -348,7 +351,7 @@ class KeyTreeViewModelTest {
     private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
                 TreePath.ROOT,
-                true,
+                Optional.of(V2Names.HIDDEN_PREFIX),
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)),
                 Object::toString);

@@ -47,7 +47,7 @@ class PagesAndCountsTest {
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
-            false,
+            Optional.empty(),
             keys,
             new Background(kit.clock().executor("test"), new FxMailbox(kit.clock(), results::add)),
             Object::toString);

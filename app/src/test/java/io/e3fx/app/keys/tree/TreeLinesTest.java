@@ -3,8 +3,10 @@ package io.e3fx.app.keys.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.V2Names;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,7 @@ class TreeLinesTest {
     @Test
     void lineIndexesMatchTreeTraversal() {
         Random random = new Random(SEED);
-        KeyTree tree = KeyTree.empty();
+        KeyTree tree = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX));
         ExpandedDirectories open = new ExpandedDirectories();
         open.open(TreePath.ROOT);
         List<String> directories = new ArrayList<>(List.of("/"));

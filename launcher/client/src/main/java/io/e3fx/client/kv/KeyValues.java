@@ -19,8 +19,8 @@ public interface KeyValues {
     /** A count that reflects all changes up to a revision. */
     record Counted(KeyCount count, long revision) {}
 
-    /** Reads what is stored under exactly this key, with its TTL. The result is a directory only in a v2 store. */
-    Optional<Stored> get(Key key) throws EtcdException, InterruptedException;
+    /** Reads the entry with exactly this key, including its TTL. */
+    Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException;
 
     Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException;
 

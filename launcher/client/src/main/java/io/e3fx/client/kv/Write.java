@@ -52,9 +52,6 @@ public sealed interface Write {
     /** Changes the TTL of an existing key and keeps its value. In v3, this is a put with {@code ignore_value}. */
     record SetTtl(Key key, Ttl.Seconds ttl, Guard guard) implements Write {}
 
-    /** Creates a sequential key below {@code key}, named after the next revision. */
-    record Append(Key key, Bytes value, Ttl ttl) implements Write {}
-
     record Delete(Key key, Guard guard) implements Write {}
 
     /**
@@ -78,8 +75,8 @@ public sealed interface Write {
     }
 
     /**
-     * An operation outside the v3 model, such as a v2 directory write. Only the adapter that defines the operation
-     * accepts it.
+     * An operation that the key tree or the v2 adapter defines, such as the creation of a directory. It cannot be part
+     * of a v3 transaction.
      */
     non-sealed interface Extension extends Write {}
 }

@@ -144,7 +144,7 @@ public final class MemberObserver {
             case LEADER -> response.isLeader() ? ObservedState.LEADER : ObservedState.LEADERLESS;
             case FOLLOWER -> stats.leaderId().isPresent() ? ObservedState.FOLLOWER : ObservedState.LEADERLESS;
             case CANDIDATE -> ObservedState.LEADERLESS;
-            case UNTOLD -> ObservedState.ROLE_UNKNOWN;
+            case UNKNOWN -> ObservedState.ROLE_UNKNOWN;
         };
     }
 

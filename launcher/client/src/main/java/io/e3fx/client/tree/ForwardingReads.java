@@ -1,5 +1,6 @@
 package io.e3fx.client.tree;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
@@ -7,7 +8,6 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Stored;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public abstract class ForwardingReads implements KeyAccess {
     protected abstract KeyAccess delegate();
 
     @Override
-    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
         return delegate().get(key);
     }
 
@@ -41,6 +41,11 @@ public abstract class ForwardingReads implements KeyAccess {
     }
 
     @Override
+    public Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
+        return delegate().getAt(path);
+    }
+
+    @Override
     public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return delegate().list(directory, listing);
     }
@@ -54,6 +59,11 @@ public abstract class ForwardingReads implements KeyAccess {
     @Override
     public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
         return delegate().walk(walk, sink);
+    }
+
+    @Override
+    public Optional<Bytes> hiddenPrefix() {
+        return delegate().hiddenPrefix();
     }
 
     @Override

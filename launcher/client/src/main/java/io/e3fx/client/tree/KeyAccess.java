@@ -1,12 +1,11 @@
 package io.e3fx.client.tree;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.AffectedKeys;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Write;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -16,10 +15,8 @@ public interface KeyAccess extends KeyValues {
     /** The tree node at a path, if any, as of a revision of the responding member. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
-    /** Like {@link #get}, but returns a tree node with the given path. */
-    default Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
-        return get(path.key()).map(stored -> KeyNode.of(path, stored));
-    }
+    /** Like {@link #get}, but returns a tree node with the given path, and also finds a directory that v2 stores. */
+    Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException;
 
     /**
      * Returns the key or directory that the tree shows at a path. This reads one page of a listing, because the path is
@@ -79,11 +76,6 @@ public interface KeyAccess extends KeyValues {
      */
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
-    /** Reads the entries in the range of a delete, like {@link #subtree}. */
-    default AffectedKeys affectedBy(Write.DeletePrefix delete, ReadBounds bounds, IntConsumer progress)
-            throws EtcdException, InterruptedException {
-        TreePath directory = TreePath.deletedBy(delete);
-        Subtree read = subtree(directory, bounds, progress);
-        return new AffectedKeys(read.entries(), read.unreadable(), read.prefixCount(directory));
-    }
+    /** If present, listings and watches omit the names that begin with this prefix. */
+    Optional<Bytes> hiddenPrefix();
 }

@@ -21,9 +21,4 @@ public final class Markers {
                 node(path, change.node()),
                 change.prevNode().map(previous -> node(path, previous)));
     }
-
-    /** Returns the entry, or the directory that it is a placeholder for. */
-    public static Stored resolve(KeyEntry entry, char separator) {
-        return node(TreePath.of(entry.key().bytes(), separator), entry).stored();
-    }
 }

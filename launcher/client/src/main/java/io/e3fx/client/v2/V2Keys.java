@@ -22,6 +22,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -59,10 +60,19 @@ final class V2Keys implements KeyAccess {
         return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
     }
 
-    /** Reads through {@link #findInTree}, because v2 reads keys and directories with the same request. */
     @Override
-    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
+        return stored(key).filter(KeyEntry.class::isInstance).map(KeyEntry.class::cast);
+    }
+
+    /** Reads the key or directory with this name. v2 has one request for both. */
+    private Optional<Stored> stored(Key key) throws EtcdException, InterruptedException {
         return findInTree(locate(key)).map(KeyNode::stored);
+    }
+
+    @Override
+    public Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
+        return stored(path.key()).map(stored -> KeyNode.of(path, stored));
     }
 
     @Override
@@ -123,6 +133,11 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
+    public Optional<Bytes> hiddenPrefix() {
+        return Optional.of(V2Names.HIDDEN_PREFIX);
+    }
+
+    @Override
     public TreePath locate(Key key) {
         return V2Names.path(key);
     }
@@ -173,7 +188,7 @@ final class V2Keys implements KeyAccess {
                     case Guard.Existence.MUST_NOT_EXIST -> client.create(key, value, ttl);
                     case Guard.Existence.MUST_EXIST -> client.update(key, value, ttl);
                 };
-            case Write.Append _ -> client.createInOrder(key, value, ttl);
+            case CreateInOrder _ -> client.createInOrder(key, value, ttl);
             case Write.SetTtl _, Write.Delete _
             when write.guard().equals(Guard.ABSENT) ->
                 throw V2Client.unsupported("the v2 API can require a missing key only for a put");
@@ -207,10 +222,10 @@ final class V2Keys implements KeyAccess {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
             }
             if (ErrorCode.of(error) == ErrorCode.COMPARE_FAILED) {
-                return Optional.of(new WriteOutcome.Conflict(key, get(key)));
+                return Optional.of(new WriteOutcome.Conflict(key, stored(key)));
             }
             if (ErrorCode.of(error) == ErrorCode.KEY_EXISTS) {
-                return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
+                return stored(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
             // The entry could not be read, so the caller reports the write's original error.
@@ -250,8 +265,8 @@ final class V2Keys implements KeyAccess {
         return switch (write) {
             case Write.Put put -> node.value().equals(Optional.of(put.value()));
             case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> !event.isExpiry();
-            case Write.Extension _ -> node instanceof DirectoryNode;
-            case Write.Append _, Write.SetTtl _ -> false;
+            case DirectoryWrite _ -> node instanceof DirectoryNode;
+            case Write.SetTtl _, Write.Extension _ -> false;
         };
     }
 }

@@ -7,7 +7,7 @@ import io.e3fx.client.tree.TreePath;
 
 /** The v2 API's rules for names. */
 public final class V2Names {
-    private static final Bytes HIDDEN_PREFIX = Bytes.of("_");
+    public static final Bytes HIDDEN_PREFIX = Bytes.of("_");
 
     private V2Names() {}
 

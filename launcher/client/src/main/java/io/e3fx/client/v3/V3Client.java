@@ -22,7 +22,6 @@ import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.tree.Markers;
 import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.kv.V3LeaseAccess;
 import io.e3fx.client.v3.range.PastChanges;
@@ -286,14 +285,14 @@ public final class V3Client implements ClusterClient, KeyHistory {
      */
     private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
         try {
-            return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
+            return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNKNOWN);
         } catch (UnavailableException failure) {
             if (failure.attempts().stream()
                     .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
                 // A learner does not serve MemberList, so we know only that it is up.
                 OptionalLong none = OptionalLong.empty();
                 return new Reply<>(
-                        minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
+                        minimalStats("", MemberStats.Role.UNKNOWN), none, none, none, Optional.empty(), member);
             }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
         }
@@ -335,9 +334,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .setSerializable(true)
                 .build();
         return calls.call(V3Method.RANGE, request)
-                .map(found -> found.getKvsList().stream()
-                        .findFirst()
-                        .map(pair -> Markers.resolve(Pairs.withValue(key, pair), calls.separator())));
+                .map(found -> found.getKvsList().stream().findFirst().map(pair -> Pairs.withValue(key, pair)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
@@ -29,6 +30,8 @@ public interface Destination {
 
     /** The writes of one item. */
     record Step(PlanItem<?> item, Mutation.Group group) {}
+
+    KeyValues keys();
 
     /** Reads the state of each target: free, existing or not writable. */
     Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;

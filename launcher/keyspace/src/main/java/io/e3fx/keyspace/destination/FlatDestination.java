@@ -66,7 +66,7 @@ public record FlatDestination(KeyValues keys, Revisions revisions) implements De
     public static TaskFailure ttlUnsupported(Key directory, char separator) {
         String message =
                 "the v3 API supports a TTL only on keys, not on the directory " + directory.toString(separator);
-        return new TaskFailure.Failed(
+        return TaskFailure.rejected(
                 directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
     }
 }

@@ -1,12 +1,10 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
@@ -97,10 +95,13 @@ public record Plan(
                 Unreadable.NONE);
     }
 
-    /** Counts the keys that the deletes would remove, for the confirmation. Blocks. */
-    public Plan counted(KeyAccess keys) throws EtcdException, InterruptedException {
-        Optional<DeleteCount> count = Optional.of(DeleteCount.of(keys, deletes));
-        return new Plan(kind, sources, targets, deletes, count, onExisting, readAt, liveLeases, unreadable);
+    public Plan with(DeleteCount count) {
+        return new Plan(
+                kind, sources, targets, deletes, Optional.of(count), onExisting, readAt, liveLeases, unreadable);
+    }
+
+    public Plan with(Targets newTargets) {
+        return new Plan(kind, sources, newTargets, deletes, deleteCount, onExisting, readAt, liveLeases, unreadable);
     }
 
     public Plan with(OnExisting policy) {

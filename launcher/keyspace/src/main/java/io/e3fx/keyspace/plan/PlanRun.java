@@ -4,15 +4,17 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.BoundedEntries;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -39,15 +41,15 @@ import java.util.stream.Collectors;
  * delete of its source. Both are guarded by what the plan has read.
  */
 public final class PlanRun implements Job {
-    private final KeyAccess keys;
+    private final KeyValues keys;
     private final Destination destination;
     private final Plan plan;
     private final OperationLimits limits;
     private final InstantSource clock;
 
-    public PlanRun(KeyAccess keys, Plan plan, OperationLimits limits, InstantSource clock) {
-        this.keys = keys;
-        this.destination = Planner.destination(keys);
+    public PlanRun(Destination destination, Plan plan, OperationLimits limits, InstantSource clock) {
+        this.keys = destination.keys();
+        this.destination = destination;
         this.plan = plan;
         this.limits = limits;
         this.clock = clock;
@@ -213,7 +215,7 @@ public final class PlanRun implements Job {
             if (key.modRevision() <= prefix.maxRevision().orElseThrow()) {
                 deletes.add(key.deleteIfUnchanged());
             } else {
-                task.skip(new TaskFailure.Changed(key.key(), Optional.empty(), Optional.of(key)));
+                task.skip(TaskFailure.conflict(key.key(), Optional.empty(), Optional.of(key)));
             }
         }
         return deletes;
@@ -223,25 +225,33 @@ public final class PlanRun implements Job {
     private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
         Key key = prefix.key();
         try {
-            List<KeyEntry> current = keys.affectedBy(prefix, limits.planned(), _ -> checkRunning(task))
-                    .entries();
+            List<KeyEntry> current = read(prefix, task);
             if (current.isEmpty()) {
-                task.fail(new TaskFailure.PrefixChanged(key));
+                task.fail(TaskFailure.gone(key));
             }
             return current;
         } catch (TooLargeException _) {
             task.fail(new TaskFailure.PrefixChanged(key));
         } catch (EtcdException failure) {
-            task.fail(
-                    failure.is(EtcdException.Reason.NOT_FOUND)
-                            ? new TaskFailure.Changed(key, Optional.empty(), Optional.empty())
-                            : new TaskFailure.Failed(key, failure));
+            task.fail(TaskFailure.rejected(key, failure));
         } catch (CancellationException _) {
             // The task was stopped or cancelled, which its report already shows.
         } catch (InterruptedException _) {
             interrupted(task);
         }
         return List.of();
+    }
+
+    private List<KeyEntry> read(Write.DeletePrefix delete, MutationTask task)
+            throws EtcdException, InterruptedException {
+        BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.planned(), _ -> checkRunning(task));
+        keys.scan(Scan.inSmallPages(delete.prefix()), found);
+        if (!delete.prefix().isEmpty()) {
+            for (KeyEntry entry : keys.readAll(List.of(delete.key()))) {
+                found.entry(entry);
+            }
+        }
+        return found.entries();
     }
 
     /**

@@ -7,16 +7,12 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.destination.Destination;
-import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
-import io.e3fx.keyspace.v2.V2Destination;
-import io.e3fx.keyspace.v2.V2Targets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -27,16 +23,10 @@ import java.util.Set;
  * Builds plans by comparing the wanted entries with the current entries of a keyspace. Never writes. Immutable.
  */
 public final class Planner {
-    private final KeyAccess keys;
+    private final Destination destination;
 
-    public Planner(KeyAccess keys) {
-        this.keys = keys;
-    }
-
-    static Destination destination(KeyAccess keys) {
-        return keys.revisions()
-                .<Destination>map(revisions -> new FlatDestination(keys, revisions))
-                .orElseGet(() -> new V2Destination(keys));
+    public Planner(Destination destination) {
+        this.destination = destination;
     }
 
     /**
@@ -56,7 +46,7 @@ public final class Planner {
      */
     public Plan plan(Plan.Kind kind, List<PlanSource> sources, Plan.Unreadable omitted, Instant readAt)
             throws EtcdException, InterruptedException {
-        Targets targets = V2Targets.adapt(destination(keys).read(sources), sources);
+        Targets targets = destination.read(sources);
         Set<Key> written = new HashSet<>();
         List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {
@@ -92,7 +82,7 @@ public final class Planner {
     }
 
     private Set<Long> liveLeases(List<PlanItem<KeyEntry>> puts) throws EtcdException, InterruptedException {
-        Optional<Revisions> revisions = keys.revisions();
+        Optional<Revisions> revisions = destination.keys().revisions();
         Set<Long> live = new HashSet<>();
         for (long lease : Plan.writtenLeases(puts).distinct().toList()) {
             if (revisions.isPresent() && revisions.get().hasLease(lease)) {

@@ -90,10 +90,9 @@ public final class TtlRun implements Job {
                         .ifPresentOrElse(
                                 node -> blocker(node, target.separator())
                                         .ifPresentOrElse(task::skip, () -> found.put(target, node)),
-                                () -> task.skip(
-                                        new TaskFailure.Changed(target.key(), Optional.empty(), Optional.empty())));
+                                () -> task.skip(TaskFailure.gone(target.key())));
             } catch (EtcdException failure) {
-                task.skip(new TaskFailure.Failed(target.key(), failure));
+                task.skip(TaskFailure.rejected(target.key(), failure));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 task.stop();

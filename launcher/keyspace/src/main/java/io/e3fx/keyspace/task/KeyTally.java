@@ -54,7 +54,7 @@ public record KeyTally(Map<Effect, Integer> counts) {
     private static KeyTally of(Write write, Map<Key, Integer> treeKeyCounts) {
         return switch (write) {
             case Write.Put put -> of(put.guard().equals(Guard.ABSENT) ? Effect.CREATE : Effect.UPDATE, 1);
-            case Write.Append _ -> of(Effect.CREATE, 1);
+
             case Write.SetTtl _ -> of(Effect.UPDATE, 1);
             case Write.Delete _ -> of(Effect.DELETE, 1);
             case Write.DeletePrefix tree -> {

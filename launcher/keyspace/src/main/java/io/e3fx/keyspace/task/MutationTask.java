@@ -147,18 +147,13 @@ public final class MutationTask {
      */
     public static TaskFailure failure(Mutation.Step failed, Optional<Stored> wanted) {
         Key key = failed.write().key();
-        return switch (failed.outcome()) {
-            case WriteOutcome.Applied _ -> throw new IllegalArgumentException("not a failure");
-            case WriteOutcome.Conflict conflict ->
-                failed.write().guard().equals(Guard.ABSENT)
-                        ? new TaskFailure.Exists(key)
-                        : new TaskFailure.Changed(key, wanted, conflict.current());
-            case WriteOutcome.Unknown _ -> new TaskFailure.Unknown(key);
-            case WriteOutcome.Rejected(EtcdException failure) ->
-                failure.is(EtcdException.Reason.NOT_FOUND)
-                        ? new TaskFailure.Changed(key, wanted, Optional.empty())
-                        : new TaskFailure.Failed(key, failure);
-        };
+        WriteOutcome outcome = failed.outcome();
+        if (outcome instanceof WriteOutcome.Conflict && failed.write().guard().equals(Guard.ABSENT)) {
+            return new TaskFailure.Exists(key);
+        }
+        return outcome instanceof WriteOutcome.Rejected(var failure) && failure.is(EtcdException.Reason.NOT_FOUND)
+                ? TaskFailure.conflict(key, wanted, Optional.empty())
+                : new TaskFailure.Unsuccessful(key, outcome, wanted);
     }
 
     private synchronized void count(int moreDone, int moreSteps) {

@@ -4,6 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.WriteOutcome;
 import java.util.Optional;
 
 /** The reason why a task did not change a key, or cannot confirm that it did. Immutable. */
@@ -12,12 +13,18 @@ public sealed interface TaskFailure {
     Key key();
 
     /**
-     * The key was modified or deleted after it was read.
+     * The write was rejected, had a conflict or has an unknown outcome. A failed read before the write counts as a
+     * rejection, and a change that such a read finds counts as a conflict.
      *
-     * @param wanted the intended state; absent for a delete
-     * @param now the current state; absent if the key does not exist or could not be read
+     * @param wanted the state that the write would have stored; absent for a delete, or if no write was built
      */
-    record Changed(Key key, Optional<Stored> wanted, Optional<Stored> now) implements TaskFailure {}
+    record Unsuccessful(Key key, WriteOutcome outcome, Optional<Stored> wanted) implements TaskFailure {
+        public Unsuccessful {
+            if (outcome instanceof WriteOutcome.Applied) {
+                throw new IllegalArgumentException("not a failure");
+            }
+        }
+    }
 
     /**
      * Keys under the prefix were modified after they were read, and the unmodified keys could not be deleted one by
@@ -75,29 +82,29 @@ public sealed interface TaskFailure {
     /** The change cannot be undone. */
     record Impossible(Key key, UndoRejection rejection) implements TaskFailure {}
 
-    /** The cluster rejected the request or was unreachable. */
-    record Failed(Key key, EtcdException failure) implements TaskFailure {}
+    static TaskFailure conflict(Key key, Optional<Stored> wanted, Optional<Stored> current) {
+        return new Unsuccessful(key, new WriteOutcome.Conflict(key, current), wanted);
+    }
 
-    /** The write was sent, but no response arrived. */
-    record Unknown(Key key) implements TaskFailure {}
+    /** Returns the conflict for a key that no longer exists. */
+    static TaskFailure gone(Key key) {
+        return conflict(key, Optional.empty(), Optional.empty());
+    }
+
+    static TaskFailure rejected(Key key, EtcdException failure) {
+        return new Unsuccessful(key, new WriteOutcome.Rejected(failure), Optional.empty());
+    }
+
+    /** Whether the key was modified or deleted after it was read. */
+    default boolean isConflict() {
+        return this instanceof Unsuccessful(var _, WriteOutcome.Conflict _, var _);
+    }
 
     /**
      * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
      */
     default boolean isFatal() {
-        return switch (this) {
-            case Failed(var _, EtcdException failure) -> !(failure instanceof RejectedException);
-            case Changed _,
-                    PrefixChanged _,
-                    Exists _,
-                    Blocked _,
-                    HiddenKeysRemain _,
-                    Expired _,
-                    UnknownTtl _,
-                    Permanent _,
-                    LostBytes _,
-                    Impossible _,
-                    Unknown _ -> false;
-        };
+        return this instanceof Unsuccessful(var _, WriteOutcome.Rejected(var failure), var _)
+                && !(failure instanceof RejectedException);
     }
 }

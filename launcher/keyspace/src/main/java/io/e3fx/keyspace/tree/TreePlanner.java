@@ -9,6 +9,8 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.formats.FileContents;
@@ -21,6 +23,8 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.v2.HiddenKeys;
+import io.e3fx.keyspace.v2.V2Destination;
+import io.e3fx.keyspace.v2.V2Targets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -103,7 +107,15 @@ public final class TreePlanner {
                 List.of(),
                 sources.stream().anyMatch(Subtree::omitsHiddenKeys),
                 wanted.skippedFiles());
-        return new Planner(keys).plan(transfer.kind(), routed, unreadable, readAt);
+        Plan plan = new Planner(destination(keys)).plan(transfer.kind(), routed, unreadable, readAt);
+        return plan.with(V2Targets.adapt(plan.targets(), routed));
+    }
+
+    /** Returns the destination with the write rules of this connection's API. */
+    public static Destination destination(KeyAccess keys) {
+        return keys.revisions()
+                .<Destination>map(revisions -> new FlatDestination(keys, revisions))
+                .orElseGet(() -> new V2Destination(keys));
     }
 
     /**

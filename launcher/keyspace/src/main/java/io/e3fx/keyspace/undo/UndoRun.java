@@ -185,7 +185,7 @@ public final class UndoRun implements Job {
                     ? Optional.empty()
                     : Optional.of(changed(change, now));
         } catch (EtcdException failure) {
-            return Optional.of(new TaskFailure.Failed(change.key(), failure));
+            return Optional.of(TaskFailure.rejected(change.key(), failure));
         }
     }
 
@@ -220,13 +220,13 @@ public final class UndoRun implements Job {
     }
 
     private TaskFailure changed(Change change, Optional<Stored> now) {
-        return new TaskFailure.Changed(change.key(), change.target(direction), now);
+        return TaskFailure.conflict(change.key(), change.target(direction), now);
     }
 
     /** Reads a key. An interrupt is converted to a failure, so that the task stops but still produces its report. */
     private Optional<Stored> read(Key key) throws EtcdException {
         try {
-            return keys.get(key);
+            return DirectoryWrites.occupant(keys, key);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(EtcdException.Reason.UNREACHABLE, "interrupted");

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Guard;
@@ -9,6 +10,8 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
@@ -54,6 +57,11 @@ public final class DirectoryWrites {
     public static boolean isOccupied(WriteOutcome outcome) {
         int code = errorCode(outcome);
         return code == ErrorCode.KEY_EXISTS || code == ErrorCode.NOT_A_FILE;
+    }
+
+    /** Reads the key or the v2 directory that has this name. Blocks. */
+    public static Optional<Stored> occupant(KeyAccess keys, Key key) throws EtcdException, InterruptedException {
+        return keys.getAt(keys.locate(key)).map(KeyNode::stored);
     }
 
     private static int errorCode(WriteOutcome outcome) {

@@ -157,7 +157,9 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
-        return keys.affectedBy(delete, COUNTED, progress).entries().size();
+        return keys.subtree(TreePath.deletedBy(delete), COUNTED, progress)
+                .entries()
+                .size();
     }
 
     /** Tolerates a directory that already exists, because another client may have created it after planning. */

@@ -19,7 +19,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -117,6 +116,11 @@ record MemberReport(
     }
 
     Optional<String> role() {
-        return response.map(polled -> polled.stats().value().role().name().toLowerCase(Locale.ROOT));
+        return response.map(polled -> switch (polled.stats().value().role()) {
+            case LEADER -> "leader";
+            case FOLLOWER -> "follower";
+            case CANDIDATE -> "candidate";
+            case UNKNOWN -> "untold";
+        });
     }
 }

@@ -362,7 +362,7 @@ public final class UpReport implements ClusterListener {
                 }
                 case FOLLOWER -> "follower";
                 case CANDIDATE -> "candidate";
-                case UNTOLD -> "up";
+                case UNKNOWN -> "up";
             };
         } catch (EtcdException _) {
             return "not responding";

@@ -28,6 +28,9 @@ final class ClusterRecordCodec {
      */
     private static final int FORMAT = 2;
 
+    private static final String INITIAL_ORIGIN = "founder";
+    private static final String JOINED_ORIGIN = "joined";
+
     private ClusterRecordCodec() {}
 
     static String render(ClusterRecord cluster) {
@@ -54,7 +57,7 @@ final class ClusterRecordCodec {
                 .with("clientPort", member.ports().clientPort())
                 .with("ownClientPort", member.isDisplaced() ? member.preferredClientPort() : JsonObject.NULL)
                 .with("peerPort", member.ports().peerPort())
-                .with("origin", member.origin())
+                .with("origin", member.origin() == Origin.INITIAL ? INITIAL_ORIGIN : JOINED_ORIGIN)
                 .withoutNulls();
         return switch (member.unfinished().orElse(null)) {
             case null -> json;
@@ -102,12 +105,17 @@ final class ClusterRecordCodec {
             case "wiping" -> Optional.of(new Unfinished.Wiping(json.text("id")));
             case String other -> throw new IllegalArgumentException("unknown membership change '" + other + "'");
         };
+        Origin origin =
+                switch (json.get("origin", String.class).orElse(INITIAL_ORIGIN).toLowerCase(Locale.ROOT)) {
+                    case INITIAL_ORIGIN -> Origin.INITIAL;
+                    case JOINED_ORIGIN -> Origin.JOINED;
+                    case String other -> throw new IllegalArgumentException("unknown member origin '" + other + "'");
+                };
         return new ClusterRecord.Entry(
                 json.text("name"),
                 ports,
                 json.get("ownClientPort", Integer.class).orElseGet(() -> ClusterSpec.preferredClientPort(ports)),
-                Origin.valueOf(
-                        json.get("origin", String.class).orElse("founder").toUpperCase(Locale.ROOT)),
+                origin,
                 unfinished);
     }
 }

@@ -64,7 +64,7 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
     public String initialCluster(MemberLayout of) {
         return members.stream()
                 .filter(member -> switch (of.origin()) {
-                    case FOUNDER -> member.origin() == MemberLayout.Origin.FOUNDER;
+                    case INITIAL -> member.origin() == MemberLayout.Origin.INITIAL;
                     case JOINED -> true;
                 })
                 .map(member -> member.name() + "=" + member.peerUrl())

@@ -118,7 +118,7 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
 
     static ClusterRecord bootstrap(Map<String, MemberPorts> ports, OptionalInt basePort) {
         List<Entry> members = new ArrayList<>();
-        ports.forEach((name, assigned) -> members.add(new Entry(name, assigned, Origin.FOUNDER)));
+        ports.forEach((name, assigned) -> members.add(new Entry(name, assigned, Origin.INITIAL)));
         return new ClusterRecord(members, basePort);
     }
 

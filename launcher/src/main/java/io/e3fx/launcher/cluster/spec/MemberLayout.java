@@ -15,7 +15,7 @@ public record MemberLayout(
 
     /** Whether a member bootstrapped the cluster or joined later, which determines the flags of its first start. */
     public enum Origin {
-        FOUNDER,
+        INITIAL,
         JOINED
     }
 

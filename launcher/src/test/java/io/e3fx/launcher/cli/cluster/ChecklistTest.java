@@ -30,7 +30,7 @@ class ChecklistTest {
 
     private static MemberLayout member(String name, int port) {
         return new MemberLayout(
-                name, new MemberPorts(port, port + 1), Origin.FOUNDER, Path.of(name + ".etcd"), Path.of(name + ".log"));
+                name, new MemberPorts(port, port + 1), Origin.INITIAL, Path.of(name + ".etcd"), Path.of(name + ".log"));
     }
 
     @Test

@@ -36,7 +36,7 @@ class EjectionTest {
                 .mapToObj(i -> new MemberLayout(
                         names[i],
                         new MemberPorts(2379 + 10 * i, 2380 + 10 * i),
-                        Origin.FOUNDER,
+                        Origin.INITIAL,
                         folder.resolve(names[i] + ".etcd"),
                         folder.resolve(names[i] + ".log")))
                 .toList();

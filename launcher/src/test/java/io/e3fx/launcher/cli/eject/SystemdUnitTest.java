@@ -38,7 +38,7 @@ class SystemdUnitTest {
         MemberLayout member = new MemberLayout(
                 "etcd1",
                 new MemberPorts(2379, 2380),
-                MemberLayout.Origin.FOUNDER,
+                MemberLayout.Origin.INITIAL,
                 folder.resolve("etcd1.etcd"),
                 folder.resolve("etcd1.log"));
         Ejection ejection = new Ejection(

@@ -36,7 +36,7 @@ class ClusterFilesTest {
 
     private ClusterFiles files;
     private static final ClusterRecord TWO = new ClusterRecord(List.of(
-            new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.FOUNDER),
+            new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.INITIAL),
             new ClusterRecord.Entry("etcd1", new MemberPorts(22379, 22390), Origin.JOINED)));
 
     @BeforeEach
@@ -150,7 +150,7 @@ class ClusterFilesTest {
                 "{\"format\":1,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}");
 
         assertThat(files.record().orElseThrow().members())
-                .containsExactly(new ClusterRecord.Entry("a", new MemberPorts(1, 2), Origin.FOUNDER));
+                .containsExactly(new ClusterRecord.Entry("a", new MemberPorts(1, 2), Origin.INITIAL));
     }
 
     @Test
@@ -165,7 +165,7 @@ class ClusterFilesTest {
     @Test
     void persistsSettingsAndPreferredClientPort() throws Exception {
         ClusterRecord.Entry displaced =
-                new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.FOUNDER, Optional.empty());
+                new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.INITIAL, Optional.empty());
         ClusterRecord cluster = new ClusterRecord(List.of(displaced))
                 .with(new ClusterSettings(
                         Optional.of("t"),

@@ -10,7 +10,6 @@ import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Step;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.Markers;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -254,9 +253,7 @@ final class MutationRun {
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
                     ? Optional.of(new WriteOutcome.Conflict(
-                            write.key(),
-                            found.map(pair -> Markers.resolve(
-                                    Pairs.withValue(Pairs.key(pair.getKey()), pair), calls.separator()))))
+                            write.key(), found.map(pair -> Pairs.withValue(Pairs.key(pair.getKey()), pair))))
                     : Optional.empty();
         }
         return Optional.of(

@@ -23,9 +23,9 @@ import java.util.Optional;
 /** The compares and operations that one write adds to a transaction. Immutable. */
 record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) {
 
-    /** Whether a write can be part of a transaction; an append needs a read first. */
+    /** Whether a write can be part of a transaction. */
     static boolean isPossible(Write write) {
-        return !(write instanceof Write.Append || write instanceof Write.Extension);
+        return !(write instanceof Write.Extension);
     }
 
     /**
@@ -42,7 +42,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
             case Write.SetTtl _ -> put(write, lease, compares(key, ofExistingKey));
             case Write.Delete _ -> delete(write, compares(key, ofExistingKey));
             case Write.DeletePrefix tree -> deleteTree(tree, withOwnKey);
-            case Write.Append _, Write.Extension _ ->
+            case Write.Extension _ ->
                 throw new IllegalArgumentException(
                         "not supported in a transaction: " + write.getClass().getSimpleName());
         };

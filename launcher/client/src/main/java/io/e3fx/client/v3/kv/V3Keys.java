@@ -1,7 +1,6 @@
 package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
@@ -37,7 +36,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -52,7 +50,7 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     @Override
-    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
+    public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(key.bytes());
         return retries.read(() -> {
             if (calls.readableOf(ByteRange.only(name)).isEmpty()) {
@@ -213,33 +211,16 @@ public class V3Keys implements KeyValues, Revisions {
     @Override
     public WriteOutcome write(Write write) {
         try {
-            if (write instanceof Write.Append) {
-                return append(write);
-            }
+
             List<Mutation.Step> steps = new ArrayList<>();
             apply(Mutation.of(write), 1, () -> false, steps::addAll);
             WriteOutcome outcome = steps.getFirst().outcome();
             return outcome instanceof WriteOutcome.Applied(WriteEvent event)
                     ? new WriteOutcome.Applied(withTtls(write, event))
                     : outcome;
-        } catch (EtcdException failure) {
-            return WriteOutcome.of(failure);
+
         } catch (InterruptedException _) {
             return WriteOutcome.interrupted();
-        }
-    }
-
-    /** Creates a key named after the next revision, and retries if another write has taken that name. */
-    private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
-        while (true) {
-            long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
-            String separator = write.key().equals(Key.EMPTY) ? "" : String.valueOf(calls.separator());
-            Key key = new Key(
-                    write.key().bytes().concat(Bytes.of(separator + String.format(Locale.ROOT, "%020d", next))));
-            WriteOutcome outcome = write(Write.create(key, write.value(), write.ttl()));
-            if (!(outcome instanceof WriteOutcome.Conflict)) {
-                return outcome;
-            }
         }
     }
 

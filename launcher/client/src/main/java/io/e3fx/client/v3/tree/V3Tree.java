@@ -1,13 +1,18 @@
 package io.e3fx.client.v3.tree;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.BoundedEntries;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.Subtree;
@@ -22,8 +27,8 @@ import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +80,11 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     }
 
     @Override
+    public Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
+        return get(path.key()).map(entry -> new KeyRow(path, entry));
+    }
+
+    @Override
     public Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException {
         return retries.read(() -> {
             if (top.equals(Optional.of(directory)) && calls.refreshPermissions()) {
@@ -103,24 +113,16 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     @Override
     public Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        List<KeyRow> entries = new ArrayList<>();
-        Scan.Coverage coverage = walk(Walk.subtree(path), new Scan.Sink<KeyRow>() {
-            private long valueBytes;
-
-            @Override
-            public void entry(KeyRow entry) throws TooLargeException {
-                entries.add(entry);
-                valueBytes += entry.valueBytes();
-                bounds.check(entries.size(), valueBytes);
-            }
-
-            @Override
-            public void pageEnded(Scan.Page page) {
-                progress.accept(entries.size());
-            }
-        });
+        BoundedEntries<KeyRow> found = new BoundedEntries<>(bounds, progress);
+        Scan.Coverage coverage = walk(Walk.subtree(path), found);
+        List<KeyRow> entries = found.entries();
         progress.accept(entries.size());
         return new Subtree.Flat(entries, coverage.unreadable());
+    }
+
+    @Override
+    public Optional<Bytes> hiddenPrefix() {
+        return Optional.empty();
     }
 
     @Override
@@ -142,11 +144,36 @@ public final class V3Tree extends V3Keys implements KeyAccess {
                     since,
                     calls.rotation().endpoints().getFirst());
         }
-        long first = since > 0
-                ? since
-                : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
+        long first = since > 0 ? since : nextRevision();
         RangeWatch watch = RangeWatch.open(calls, readable, path.toString(), first, /* wantsPrevious= */ true);
         return new ChangeStream(
                 calls, directories, Watch.subtree(path), watch, readable.equals(List.of(ByteRange.ALL)));
+    }
+
+    @Override
+    public WriteOutcome write(Write write) {
+        try {
+            return write instanceof CreateInOrder create ? createInOrder(create) : super.write(write);
+        } catch (EtcdException failure) {
+            return WriteOutcome.of(failure);
+        } catch (InterruptedException _) {
+            return WriteOutcome.interrupted();
+        }
+    }
+
+    /** Creates a key named after the next revision, and retries if another write has taken that name. */
+    private WriteOutcome createInOrder(CreateInOrder write) throws EtcdException, InterruptedException {
+        String separator = write.key().equals(Key.EMPTY) ? "" : String.valueOf(calls.separator());
+        while (true) {
+            Bytes name = Bytes.of(separator + String.format(Locale.ROOT, "%020d", nextRevision()));
+            WriteOutcome outcome = create(new Key(write.key().bytes().concat(name)), write.value(), write.ttl());
+            if (!(outcome instanceof WriteOutcome.Conflict)) {
+                return outcome;
+            }
+        }
+    }
+
+    private long nextRevision() throws EtcdException, InterruptedException {
+        return calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
     }
 }

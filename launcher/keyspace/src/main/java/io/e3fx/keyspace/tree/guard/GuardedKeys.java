@@ -4,11 +4,11 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
@@ -42,8 +42,15 @@ final class GuardedKeys extends ForwardingReads {
     }
 
     @Override
-    public Optional<Stored> get(Key key) throws EtcdException, InterruptedException {
-        Optional<Stored> found = keys.get(key);
+    public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
+        Optional<KeyEntry> found = keys.get(key);
+        found.ifPresent(guard::observe);
+        return found;
+    }
+
+    @Override
+    public Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException {
+        Optional<KeyNode> found = keys.getAt(path);
         found.ifPresent(guard::observe);
         return found;
     }

@@ -18,11 +18,15 @@ import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.testkit.FreePorts;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,8 +147,10 @@ class ConnectionCheckTest {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, true));
         serve(Map.of());
-        Environment patient = new Environment(Scheduler.SYSTEM, Optional.of(new PatientSockets()));
-        assertThat(check(trusting(keys).in(patient)).failure()).contains(new ConnectionFinding.ClientCertificate());
+        assertThat(check(trusting(keys)).failure()).contains(new ConnectionFinding.ClientCertificate());
+
+        Environment slow = new Environment(Scheduler.SYSTEM, Optional.of(new SlowNetwork()));
+        assertThat(check(trusting(keys).in(slow)).failure()).contains(new ConnectionFinding.ClientCertificate());
     }
 
     @Test
@@ -234,14 +240,40 @@ class ConnectionCheckTest {
                                                 "two", Endpoint.parse("0.0.0.0:1"), Endpoint.parse("127.0.0.1:1"))))));
     }
 
-    /** Keeps a socket's first read timeout, which the TLS step shortens while it waits for the server's rejection. */
-    private static final class PatientSockets implements Environment.Network {
+    /**
+     * Simulates a round trip of half a second, without waiting: a read with a shorter timeout fails. Data that is
+     * written after such a read is dropped, because the server's rejection arrives before the data is delivered.
+     */
+    private static final class SlowNetwork implements Environment.Network {
         @Override
         public Socket connect(Endpoint member, Duration timeout) throws IOException {
             return new Socket(member.host(), member.port()) {
+                private boolean hasTimedOut;
+
                 @Override
-                public void setSoTimeout(int millis) throws SocketException {
-                    super.setSoTimeout(Math.max(millis, getSoTimeout()));
+                public InputStream getInputStream() throws IOException {
+                    return new FilterInputStream(super.getInputStream()) {
+                        @Override
+                        public int read(byte[] bytes, int offset, int length) throws IOException {
+                            if (getSoTimeout() < 500) {
+                                hasTimedOut = true;
+                                throw new SocketTimeoutException();
+                            }
+                            return super.read(bytes, offset, length);
+                        }
+                    };
+                }
+
+                @Override
+                public OutputStream getOutputStream() throws IOException {
+                    return new FilterOutputStream(super.getOutputStream()) {
+                        @Override
+                        public void write(byte[] bytes, int offset, int length) throws IOException {
+                            if (!hasTimedOut) {
+                                out.write(bytes, offset, length);
+                            }
+                        }
+                    };
                 }
             };
         }

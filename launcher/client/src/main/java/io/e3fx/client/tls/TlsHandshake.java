@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -24,8 +25,8 @@ import javax.net.ssl.SSLSocket;
 public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration limit) {
 
     /**
-     * How long to wait for a rejection of the client certificate. A server sends it right after the handshake, so a
-     * short wait is enough.
+     * How long to wait for a rejection of the client certificate before sending a request. A nearby server may already
+     * have closed the connection, and a failed write would hide its rejection.
      */
     private static final int REJECTION_MILLIS = 150;
 
@@ -108,14 +109,30 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
         }
     }
 
-    /** Waits for a rejection of the client certificate, which in TLS 1.3 arrives only after the handshake. */
+    /**
+     * Fails if the server rejects the client certificate. In TLS 1.3, a rejection arrives one round trip after the
+     * handshake and acceptance is silent, so only the response to a request proves acceptance.
+     */
     private static void waitForRejection(SSLSocket socket) throws IOException {
+        int limitMillis = socket.getSoTimeout();
         socket.setSoTimeout(REJECTION_MILLIS);
-        socket.getOutputStream().flush();
         try {
             int _ = socket.getInputStream().read();
         } catch (SocketTimeoutException _) {
-            // No rejection arrived: the server is waiting for a request.
+            socket.setSoTimeout(limitMillis);
+            sendProbe(socket);
+        }
+    }
+
+    private static void sendProbe(SSLSocket socket) throws IOException {
+        try {
+            socket.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            int _ = socket.getInputStream().read();
+        } catch (IOException failure) {
+            // Only an alert is a rejection. A port that serves only gRPC may ignore the request or disconnect.
+            if (String.valueOf(failure.getMessage()).contains("Received fatal alert")) {
+                throw failure;
+            }
         }
     }
 

@@ -36,10 +36,6 @@ public final class Base64Content {
         }
     }
 
-    public int size() {
-        return bytes.length;
-    }
-
     /** The bytes as text; absent if they are not valid in this charset. */
     public Optional<String> text(Charset charset) {
         try {

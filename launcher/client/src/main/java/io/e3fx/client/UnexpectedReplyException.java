@@ -10,18 +10,12 @@ public final class UnexpectedReplyException extends EtcdException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Endpoint endpoint;
     private final int httpStatus;
 
     public UnexpectedReplyException(Endpoint endpoint, int httpStatus, String problem) {
         super(Reason.NOT_ETCD, endpoint + ": HTTP " + httpStatus + ": " + problem);
-        this.endpoint = endpoint;
-        this.httpStatus = httpStatus;
-    }
 
-    /** Returns the endpoint that responded. */
-    public Endpoint endpoint() {
-        return endpoint;
+        this.httpStatus = httpStatus;
     }
 
     public int httpStatus() {

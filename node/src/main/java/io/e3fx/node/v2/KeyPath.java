@@ -79,19 +79,6 @@ public record KeyPath(List<Bytes> names) {
                 && other.names.subList(0, names.size()).equals(names);
     }
 
-    /**
-     * Whether a segment at or after {@code depth} starts with {@code _}, which hides the key from listings and watches
-     * of its ancestors.
-     */
-    public boolean isHiddenBelow(int depth) {
-        for (int i = depth; i < names.size(); i++) {
-            if (isHidden(names.get(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Whether a segment is hidden (v2 API, "Creating a hidden node"). */
     public static boolean isHidden(Bytes name) {
         return name.at(0) == '_';

@@ -1,7 +1,8 @@
 package io.e3fx.node.v2;
 
 /**
- * Decides which events a watcher receives. As in etcd, the rules for live and historical events differ.
+ * The keys that a watcher observes. As in etcd, historical events follow other rules than live events, which
+ * {@code WatchTree} matches.
  *
  * @param key the watched node, which need not exist
  * @param depth whether descendants are included
@@ -10,17 +11,6 @@ public record WatchScope(KeyPath key, Depth depth) {
     public enum Depth {
         NODE,
         RECURSIVE
-    }
-
-    /**
-     * Whether a live watcher is notified of a change. Changes to hidden descendants are excluded. The caller handles
-     * the removal of an ancestor directory, which depends on the keys actually removed.
-     */
-    public boolean seesLive(KeyPath changed) {
-        if (depth == Depth.NODE) {
-            return key.equals(changed);
-        }
-        return key.isAtOrAbove(changed) && !changed.isHiddenBelow(key.depth());
     }
 
     /**

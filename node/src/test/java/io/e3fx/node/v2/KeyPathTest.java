@@ -98,20 +98,6 @@ class KeyPathTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "/_a, 0, true",
-        "/_a, 1, false",
-        "/_a/b, 0, true",
-        "/_a/b, 1, false",
-        "/a/_b, 1, true",
-        "/a_/b_, 0, false",
-        "/, 0, false",
-    })
-    void detectsHiddenSegmentsFromGivenDepth(String path, int depth, boolean expected) {
-        assertThat(key(path).isHiddenBelow(depth)).isEqualTo(expected);
-    }
-
-    @ParameterizedTest
     @CsvSource({"/, 1", "/a, 2", "/a/b, 4", "/\u00e9, 3"})
     void textLengthCountsBytes(String path, int length) {
         assertThat(key(path).textLength()).isEqualTo(length);

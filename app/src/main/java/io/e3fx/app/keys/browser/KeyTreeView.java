@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.application.Platform;
@@ -50,7 +49,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private final Map<Flag, Set<TreePath>> flags = new EnumMap<>(Map.of(Flag.CHANGED, flashing.keySet()));
 
     private Consumer<TreePath> opener = _ -> {};
-    private Optional<TreeDrag> drag = Optional.empty();
 
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
@@ -84,22 +82,18 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     /** Enables dragging keys within the tree and dropping files onto it. */
     public void setDrops(TreeDrops drops) {
-        drag = Optional.of(new TreeDrag(
+        TreeDrag drag = new TreeDrag(
                 model,
                 drops,
                 clock,
                 list::lineAt,
                 target -> show(Flag.DROP_TARGET, target.stream().toList()),
-                list::scrollBy));
-        drag.get().install(list);
+                list::scrollBy);
+        drag.install(list);
     }
 
     public void bind(Flag flag, ObservableValue<? extends Collection<TreePath>> keys) {
         subscriptions.add(keys.subscribe(now -> show(flag, now)));
-    }
-
-    Optional<TreeDrag> drag() {
-        return drag;
     }
 
     public void setMenu(ContextMenu menu) {

@@ -118,11 +118,6 @@ public record ConnectionSettings(
         return new ConnectionSettings(endpoints, Optional.empty(), Optional.empty(), AddressMap.NONE);
     }
 
-    public ConnectionSettings with(AddressMap other) {
-        return new ConnectionSettings(
-                endpoints, credentials, tls, other, start, api, cautions, separator, via, metricsUrl, environment);
-    }
-
     /** Returns a copy with the given endpoint first. */
     public ConnectionSettings preferring(Endpoint first) {
         List<Endpoint> ordered =

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.LongConsumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -81,19 +79,6 @@ public final class JsonBody {
             parser.nextToken();
             field.read(name, parser);
         }
-    }
-
-    /** Reads an array, where null stands for an empty one. */
-    public static <T> List<T> array(JsonParser parser, Reader<T> element) throws IOException {
-        List<T> elements = new ArrayList<>();
-        if (parser.currentToken() == JsonToken.VALUE_NULL) {
-            return elements;
-        }
-        expect(parser, JsonToken.START_ARRAY);
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(element.read(parser));
-        }
-        return elements;
     }
 
     /** Returns the current token, which must be a string. */

@@ -97,13 +97,4 @@ public record Transfer(Kind kind, List<Route> routes) {
         }
         return Optional.empty();
     }
-
-    /** Describes the source and the target in one line. */
-    public String subject() {
-        return routes.size() == 1
-                ? routes.getFirst().source() + " \u2192 " + routes.getFirst().target()
-                : routes.getFirst().source()
-                        + ", \u2026 \u2192 "
-                        + routes.getFirst().target().parent();
-    }
 }

@@ -29,6 +29,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WatchHubTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -330,6 +332,61 @@ final class WatchHubTest {
         assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
         Next next = ((WatchRegistration.Waiting) registration).watcher().next();
         return describe(((Next.Event) next).event());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/foo, /foo, true",
+        "/foo, /foo/a, false",
+        "/foo, /foobar, false",
+        "/foo/a, /foo, false",
+        "/_foo, /_foo, true",
+        "/, /foo, false",
+    })
+    void nonRecursiveWatcherSeesOnlyItsKey(String watched, String changed, boolean seen) {
+        assertThat(isNotified(watched, WatchScope.Depth.NODE, changed)).isEqualTo(seen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/foo, /foo, true",
+        "/foo, /foo/a/b, true",
+        "/foo, /foobar, false",
+        "/foo, /fo, false",
+        "/foo/a, /foo, false",
+        "/, /foo, true",
+        "/, /foo/a, true",
+    })
+    void recursiveWatcherSeesDescendants(String watched, String changed, boolean seen) {
+        assertThat(isNotified(watched, WatchScope.Depth.RECURSIVE, changed)).isEqualTo(seen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/, /_h, false",
+        "/, /a/_h/b, false",
+        "/a, /a/_h, false",
+        "/a, /a/b/_h/c, false",
+        "/a/_h, /a/_h, true",
+        "/a/_h, /a/_h/b, true",
+        "/a/_h/b, /a/_h/b/c, true",
+        "/a/_h, /a/_h/_i, false",
+        "/a, /a/h_, true",
+    })
+    void ancestorWatcherSkipsHiddenKeys(String watched, String changed, boolean seen) {
+        assertThat(isNotified(watched, WatchScope.Depth.RECURSIVE, changed)).isEqualTo(seen);
+    }
+
+    @Test
+    void comparesSegmentsRatherThanStringPrefixes() {
+        assertThat(isNotified("/a/b", WatchScope.Depth.RECURSIVE, "/a//b/c")).isTrue();
+        assertThat(isNotified("/a/b", WatchScope.Depth.RECURSIVE, "/ab")).isFalse();
+    }
+
+    private boolean isNotified(String watched, WatchScope.Depth depth, String changed) {
+        V2Watcher watcher = waiting(watched, depth, 0, Span.ONCE);
+        set(changed, "1");
+        return !received(watcher).isEmpty();
     }
 
     private WatchRegistration register(String key, WatchScope.Depth depth, long waitIndex, Span span) {

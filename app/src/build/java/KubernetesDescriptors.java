@@ -11,9 +11,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Copies the protobuf descriptors out of the jar of {@code io.kubernetes:client-java-proto}, so that the app needs none of its
- * classes. Arguments: the jar, and the {@code FileDescriptorSet} to write. A file comes after its imports; the output depends
- * only on the jar.
+ * Copies the protobuf descriptors out of the jar of {@code io.kubernetes:client-java-proto}, so that the app needs none
+ * of its classes. The arguments are the jar and the {@code FileDescriptorSet} file to write. In the output, each
+ * descriptor follows those that it imports. The same jar always gives the same output.
  */
 final class KubernetesDescriptors {
 

@@ -44,7 +44,7 @@ public final class Browser extends Application {
         stage.setOnCloseRequest(request -> {
             request.consume();
             wiring.close(Platform::exit);
-            // JavaFX can crash if an owned window is still open when it exits.
+            // Close all windows now, because JavaFX can crash on exit if a child window is still open.
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);
         });
         wiring.window().show();
@@ -54,7 +54,8 @@ public final class Browser extends Application {
                 .map(Path::of)
                 .toList();
         files.forEach(wiring.window()::openSnapshot);
-        // Without the export, FinderEvents cannot be loaded. Only the application bundle needs it.
+        // FinderEvents can be loaded only if JavaFX's internal package is exported to the app. Only the macOS
+        // application bundle needs FinderEvents.
         if (OperatingSystem.current() == OperatingSystem.MAC
                 && Application.class.getModule().isExported("com.sun.glass.ui", Browser.class.getModule())) {
             FinderEvents.install(files, file -> {

@@ -23,9 +23,11 @@ final class FinderEvents extends Application.EventHandler {
     }
 
     /**
-     * Reports the files that the app was started with, which JavaFX replays to a new handler, and all later ones.
+     * Installs a handler that passes to {@code open} each file that macOS asks the app to open. This includes the files
+     * that the app was launched with, because JavaFX replays them to a new handler.
      *
-     * @param arguments the files on the command line; macOS reports them too, but they are already open
+     * @param arguments the files on the command line; macOS reports them too, but they are skipped because they are
+     *     already open
      */
     static void install(List<Path> arguments, Consumer<Path> open) {
         Application application = Application.GetApplication();
@@ -39,7 +41,8 @@ final class FinderEvents extends Application.EventHandler {
     public void handleOpenFilesAction(Application application, long time, String[] files) {
         for (String name : files) {
             Path file = Path.of(name);
-            // Finder's paths are absolute. Anything else is from the command line, such as the main class.
+            // Skip relative paths. Finder sends absolute paths, so a relative one is a command-line argument, such as
+            // the name of the main class.
             if (file.isAbsolute() && !ignored.contains(file)) {
                 open.accept(file);
             }

@@ -75,7 +75,8 @@ class ActivityBenchmark {
             driver.requireLive(ApiVersion.V3);
             driver.click("#page-activity");
             driver.click("#activity-keys");
-            // A user starts Activity on a cluster that is already busy.
+            // Generate load before clicking Start, because real users open the Activity page on a cluster that is
+            // already busy.
             StallMeter beforeStart = StallMeter.start();
             write(client, List.of(), 20);
             System.out.println("before Start: " + beforeStart.stop().text());

@@ -53,7 +53,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void keepsTheOrderAcrossUpdatesAndTheRowsAfterStop() {
+    void keepsSortOrderOnUpdateAndKeepsRowsAfterStop() {
         connect();
         driver.click("#page-activity");
         driver.robot()

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The app with real members that it starts itself. */
+/** Tests the app against real member processes that the app starts. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @ExtendWith(DefaultPorts.class)

@@ -101,7 +101,10 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(V2Client.class, V3Client.class);
 
-    /** The rest of the shell reaches these features through commands and links. */
+    /**
+     * In the shell, only {@code Tools} may depend on the features listed below. The rest of the shell reaches them
+     * through commands and links.
+     */
     @ArchTest
     static final ArchRule shellNamesFeaturesOnlyInTools = noClasses()
             .that()
@@ -202,7 +205,10 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(Session.class, ClusterClient.class);
 
-    /** Exempts connect and shell, where the user selects an API, and copyas, which formats commands for each API. */
+    /**
+     * Features must not depend on the API version. The packages {@code connect} and {@code shell} are exempt because
+     * the user selects an API there, and {@code copyas} because it formats commands for each API.
+     */
     @ArchTest
     static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
             .that()
@@ -239,8 +245,8 @@ class ArchitectureTest {
             .callMethod(Platform.class, "runLater", Runnable.class);
 
     /**
-     * This rule lets tests advance time and wait until the app is idle. The exempt classes wait for real processes and
-     * sockets, or limit CPU time.
+     * Classes must get time and threads from the scheduler, so that tests can advance time and wait until the app is
+     * idle. The exempt classes wait for real processes and sockets, or limit CPU time.
      */
     @ArchTest
     static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {

@@ -17,7 +17,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
-/** Signing in, permissions, and managing users and roles. */
+/** Tests signing in, permissions, and the management of users and roles. */
 class AuthWindowTest extends KitWindow {
 
     @Test
@@ -36,7 +36,7 @@ class AuthWindowTest extends KitWindow {
     }
 
     @Test
-    void promptsForARejectedV3Password() {
+    void promptsForSignInWhenV3PasswordIsRejected() {
         Credentials team = enableAuthWithUserTeam();
         ConnectionSettings access = access(ApiVersion.V3).as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
         signInWhenPrompted(access, team.password(), "Not signed in");
@@ -44,7 +44,7 @@ class AuthWindowTest extends KitWindow {
     }
 
     @Test
-    void promptsForARejectedV2Password() {
+    void promptsForSignInWhenV2PasswordIsRejected() {
 
         cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"s3cret\"}");
         cluster.http("PUT", "/v2/auth/enable", "");

@@ -85,7 +85,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void protectKeysCommandDisablesWritesToKubernetesClusterAgain() {
+    void protectKeysCommandReenablesKubernetesGuard() {
         put("/registry/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
         connect();
         driver.reveal("/app/a");
@@ -150,7 +150,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void copyToOtherApiIgnoresAnAlarmDisarmedWhileThePageWasHidden() {
+    void copyToOtherApiSucceedsIfAlarmWasDisarmedWhileTargetPageWasHidden() {
         cluster.putV2("/old", "1");
         connect();
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
@@ -181,7 +181,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void timelineAndChipAgreeOnAnUnresponsiveMember() {
+    void timelineAndMemberChipBothShowUnresponsiveMember() {
         cluster = kit.cluster(3);
         connect();
         driver.open("timeline");

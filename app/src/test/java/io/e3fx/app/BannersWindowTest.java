@@ -53,7 +53,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void watchedKeyNoticeSharesBannerAreaAndShowsOnOtherTabs() {
+    void noticeAboutWatchedKeyAppearsInBannerAreaOfEveryTab() {
         connect();
         driver.reveal("/first");
         driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
@@ -105,7 +105,7 @@ class BannersWindowTest extends KitWindow {
     }
 
     @Test
-    void bannerIsNotReplacedUnderThePointer() {
+    void bannerIsNotReplacedWhileHovered() {
         connect();
         raiseAlarm();
         driver.robot().moveTo("#reclaim-space");

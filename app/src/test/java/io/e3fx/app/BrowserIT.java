@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** Application startup. */
+/** Tests the app's startup. */
 @ExtendWith(FxExtension.class)
 class BrowserIT {
 

@@ -24,7 +24,7 @@ class ClientsWindowTest extends KitWindow {
     private static final Duration POLL = Duration.ofSeconds(3);
 
     @Test
-    void sumsClientRequestsAcrossMembersAndNamesMissingMember() throws Exception {
+    void sumsClientRequestsAcrossMembersAndReportsUnreachableMember() throws Exception {
         cluster = kit.cluster(3);
         put("/app/a", "secret");
         cluster.enableAuth();
@@ -55,7 +55,7 @@ class ClientsWindowTest extends KitWindow {
     }
 
     @Test
-    void showsRangesErrorsAndLiveLeasesOfTheGatewayAndV2ButNoValues() {
+    void showsGatewayAndV2ClientActivityWithoutValues() {
         callKv("range", "{\"key\":\"L2Ev\",\"range_end\":\"L2Ew\"}");
         callKv(
                 "txn",
@@ -84,7 +84,7 @@ class ClientsWindowTest extends KitWindow {
     }
 
     @Test
-    void sortsByWatchesAndCountsNoErrorForAMissingKey() {
+    void sortsByWatchCountAndDoesNotReportMissingKeyAsError() {
         cluster.http("GET", "/v2/keys/none", "");
         cluster.enableAuth();
         openClients(TestCluster.ROOT);

@@ -29,7 +29,7 @@ public final class CuttableProxy implements AutoCloseable {
         FORWARD,
         /** The bytes are dropped and the connection is closed. */
         DROP,
-        /** The client is disconnected, and the member receives the bytes at {@link #deliverDelayed}. */
+        /** The client is disconnected, and the member receives the bytes when {@link #deliverDelayed} is called. */
         DELAY
     }
 
@@ -114,18 +114,20 @@ public final class CuttableProxy implements AutoCloseable {
         blackholed.addAll(open);
     }
 
-    /** Delays the member's responses until the condition holds, which is checked whenever the client sends data. */
+    /**
+     * Delays the member's responses until the condition holds. The condition is checked whenever the client sends data.
+     */
     synchronized void holdResponsesUntil(BooleanSupplier condition) {
         releasesResponses = condition;
         notifyAll();
     }
 
-    /** The number of reads from clients so far. */
+    /** The number of socket reads from clients so far. */
     synchronized int requestReads() {
         return requestReads;
     }
 
-    /** The number of reads from the member so far. */
+    /** The number of socket reads from the member so far. */
     synchronized int responseReads() {
         return responseReads;
     }
@@ -218,7 +220,7 @@ public final class CuttableProxy implements AutoCloseable {
                 }
             }
         } catch (SocketTimeoutException _) {
-            // The request ended in another way.
+            // No END_STREAM frame arrived in time, so return what has been read.
         }
         return request.toByteArray();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosisWindowTest extends KitWindow {
 
     @Test
-    void reportsAndChartsSlowDiskUntilItsSamplesAgeOut() {
+    void showsSlowDiskInFindingsAndChartUntilSlowSamplesExpire() {
         connect();
         driver.open("overview");
         cluster.member("m1").reportFsyncs(10, Duration.ofMillis(100));

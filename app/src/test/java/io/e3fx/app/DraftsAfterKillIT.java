@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The application in a process of its own, killed in the middle of an edit. */
+/** Tests that a draft survives when the app's process is killed during an edit. */
 @Tag("long")
 class DraftsAfterKillIT {
 

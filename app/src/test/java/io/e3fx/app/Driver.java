@@ -86,7 +86,7 @@ abstract class Driver {
         scroll.layout();
     }
 
-    /** Shows a page of the rail, a section of the Cluster page, or a pane of the drawer. */
+    /** Opens the page, Cluster page section or tool pane with the given ID. */
     void open(String id) {
         require("a cluster is shown", this::hasWorkspace);
         robot.interact(() -> {

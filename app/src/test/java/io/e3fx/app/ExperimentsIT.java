@@ -53,7 +53,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Every experiment on one local cluster. The test owns the cluster, as {@code e3fx up} would, and the app connects to it. */
+/**
+ * Runs every experiment on one local cluster. The test owns the cluster, as {@code e3fx up} would, and the app connects
+ * to it.
+ */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 class ExperimentsIT {

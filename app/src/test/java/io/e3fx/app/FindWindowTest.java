@@ -124,7 +124,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void deletingSelectedHitKeepsKeyCreatedBelowIt() {
+    void deletingSelectedResultKeepsNewChildKey() {
         selectResults("one", 1);
         put("/app/one/below", "kept");
         driver.expect("the value", () -> driver.value().equals("port=1"));
@@ -134,13 +134,13 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void hitOfPartialSearchOpensAsKeyDespiteKeysBelowIt() {
+    void partialSearchResultWithChildKeysOpensAsKey() {
         selectInPartialScan(2);
         driver.expect("the value", () -> driver.value().equals("own"));
     }
 
     @Test
-    void deletingHitsOfPartialSearchKeepsKeysBelowThem() {
+    void deletingPartialSearchResultsKeepsTheirChildKeys() {
         selectInPartialScan(3);
         driver.press(KeyCode.DELETE);
         confirm();
@@ -148,7 +148,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void movingHitsOfPartialSearchLeavesKeysBelowThem() {
+    void movingPartialSearchResultsLeavesTheirChildKeys() {
         selectInPartialScan(3);
         driver.choose(AppCommand.MOVE_TO);
         driver.enter("#transfer-place", "/to");
@@ -159,7 +159,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void exportsOnlyTheKeysOfPartialScan() {
+    void exportsOnlySelectedResultsOfPartialSearch() {
         selectInPartialScan(3);
         driver.choose(AppCommand.EXPORT);
         driver.expect("three keys", () -> driver.showsPartly("3 keys. Read at revision"));
@@ -184,7 +184,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void restoresOnlyTheKeysOfPartialScan() {
+    void restoresOnlySelectedResultsOfPartialSearch() {
         putBeyondFirstPage();
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.advance(Duration.ofSeconds(1));
@@ -197,7 +197,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void setsTtlOfTheKeysOfPartialScan() {
+    void setsTtlOfPartialSearchResults() {
         putBeyondFirstPage();
         long lease = cluster.grantLease(Duration.ofHours(1));
         cluster.put("/p/b", "own", lease);
@@ -215,7 +215,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void copiesOnlyTheKeysOfPartialScanToAnotherCluster() {
+    void copiesOnlySelectedPartialSearchResultsToAnotherCluster() {
         TestCluster other = cluster;
         cluster = kit.cluster();
         connect();
@@ -240,7 +240,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void directoryDeleteButtonIgnoresOtherSelectedHits() {
+    void directoryDeleteButtonIgnoresOtherSelectedResults() {
         put("/app/web", "kept");
         selectResults("web", 2);
         driver.click(".pane-header > .danger");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FinderEventsTest {
 
     @Test
-    void opensFilesFromStartupAndLaterButNotTheCommandLine() {
+    void opensFinderFilesButSkipsCommandLineArgumentsAtStartup() {
         Path first = Path.of("first.db").toAbsolutePath();
         Path argument = Path.of("argument.db").toAbsolutePath();
         List<Path> opened = new ArrayList<>();

@@ -29,7 +29,10 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Browsing earlier revisions and restoring deleted keys. A new cluster is at revision 1. */
+/**
+ * Tests browsing earlier revisions and restoring deleted keys. The revision numbers rely on a new cluster starting at
+ * revision 1.
+ */
 class HistoryWindowTest extends KitWindow {
 
     @Test
@@ -196,7 +199,8 @@ class HistoryWindowTest extends KitWindow {
         openRevision("2");
         driver.advance(Duration.ofSeconds(2));
 
-        // etcd scans all revisions from the start of a watch, even if the client stops reading.
+        // Compute the cost from each watch's start revision, because etcd scans all later revisions even if the client
+        // stops reading.
         long scannedOverwrites = cluster.traffic().takeRequests().stream()
                 .flatMap(request -> request.message().stream())
                 .mapToLong(message -> message instanceof WatchRequest watch && watch.hasCreateRequest()
@@ -210,7 +214,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void searchingFurtherBackOnceMarksChangesThatPrecedeLargeValues() {
+    void oneManualSearchReadsPastLargeValuesAndMarksOlderChanges() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         IntStream.range(0, 1000).forEach(i -> put("/busy", i < 990 ? "" : "x".repeat(900_000)));
@@ -257,7 +261,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void explainsADirectoryThatWasAddedLater() {
+    void explainsThatDirectoryWasAddedAfterDisplayedRevision() {
         put("/a", "1");
         fill("/later/", 0, 3, "");
         connect();
@@ -274,7 +278,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void changesTheScopeOfDeletedKeysAndShowsProgress() {
+    void deletedKeySearchCanChangeScopeAndShowsProgress() {
         put("/app/sub/kept", "");
         for (String key : List.of("/app/sub/a", "/app/b", "/other/c")) {
             put(key, "");
@@ -357,7 +361,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void opensTheRevisionOfAVersionOrADeletion() {
+    void browsesPastRevisionFromKeyHistoryAndFromDeletedKeys() {
         put("/app/a", "first");
         put("/app/a", "second");
         put("/app/gone", "last value");
@@ -406,7 +410,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void restoreReportNamesCommonDirectoryOfRestoredKeys() {
+    void reportAfterRestoreShowsCommonDirectoryOfKeys() {
         put("/mail/a/x", "1");
         put("/mail/b", "2");
         cluster.deletePrefix("/mail/");
@@ -505,7 +509,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void widerSearchForDeletionsStartsWithTheNewestRevisions() {
+    void wideningScopeRestartsDeletedKeySearchFromNewestRevisions() {
         put("/app/kept", "1");
         IntStream.range(0, 10_001).forEach(_ -> put("/busy", ""));
         connect();

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.time.Duration;
 
-/** Responds with 405 to v2 watches and member lists. */
+/** Simulates a proxy that blocks v2 watches and member list requests with status 405. */
 record KeysOnlyProxy(Environment.Network network) implements Environment.Network {
     @Override
     public HttpChannel http() {

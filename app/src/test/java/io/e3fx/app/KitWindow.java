@@ -100,7 +100,7 @@ abstract class KitWindow {
         cluster.put(key, value);
     }
 
-    /** The value of a v3 key; empty if there is none. */
+    /** Returns the value of a v3 key, or an empty string if the key does not exist. */
     final String get(String key) {
         return cluster.value(key).orElse("");
     }

@@ -86,7 +86,7 @@ public final class LayoutCheck {
         if (whole == null || whole.isEmpty() || labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
             return;
         }
-        // The label's graphic may contain text too.
+        // Prefer the label's direct Text child, because a lookup could find text in the label's graphic instead.
         Optional<Node> own = labeled.getChildrenUnmodifiable().stream()
                 .filter(Text.class::isInstance)
                 .findFirst();

@@ -115,7 +115,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
-    void readsTheTtlOfAKeyFromAWatchEvent() {
+    void showsTtlWhenAnotherClientAttachesKeyToLease() {
         long lease = cluster.grantLease(Duration.ofSeconds(9000));
         put("/session/one", "1");
         connect();
@@ -192,7 +192,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
-    void countsDownBetweenPolls() {
+    void ttlCountsDownBetweenPolls() {
         openTwoLeases();
         List<String> before = driver.texts();
         driver.advance(Duration.ofSeconds(2));

@@ -276,7 +276,7 @@ class LocalFaultsTest extends KitWindow {
         }
     }
 
-    /** A connection to one member at an address that it does not advertise. */
+    /** Connects to one member through {@code localhost}, an address that the member does not advertise. */
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> updates) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
         Session session = new Session(

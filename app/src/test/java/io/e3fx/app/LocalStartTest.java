@@ -67,7 +67,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void newClusterDialogAvoidsTheNameOfAClusterCreatedWhileHomeWasHidden() throws Exception {
+    void newClusterDialogDoesNotSuggestNameTakenWhileHomeTabWasHidden() throws Exception {
         finish(Optional.empty());
         LocalClusterControl.create(clusterFolder, ClusterSpec.ANY);
 
@@ -132,7 +132,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void opensOnV2IfOnlyV2HasKeys() throws Throwable {
+    void opensV2KeyspaceIfOnlyV2HasKeys() throws Throwable {
         finish(Optional.empty());
         cluster.putV2("/k", "v");
         restart(() -> {});
@@ -150,7 +150,8 @@ class LocalStartTest extends KitWindow {
 
     private void finish(Optional<Outcome> failure) {
         startup.complete(failure);
-        // Watch updates reach the window in batches, 100 ms apart. The shortest reconnect backoff is 200 ms.
+        // Advance far enough for one batch of watch updates (100 ms), but not for the shortest reconnect backoff (200
+        // ms).
         driver.advance(Duration.ofMillis(100));
     }
 

@@ -19,7 +19,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 
-/** The menus, the palette, the details and the dialogs of a connected window. */
+/** Tests the menus, the command palette, the details and the dialogs while the app is connected to a cluster. */
 class MenusTest extends KitWindow {
 
     @Test
@@ -84,7 +84,7 @@ class MenusTest extends KitWindow {
         assertThat(driver.menuItem(AppCommand.FORWARD).isDisable()).isTrue();
 
         driver.choose(AppCommand.FOCUS_TREE);
-        // The headless robot has no Command key.
+        // Fire Command+Backspace as an event, because the headless robot cannot press the Command key.
         Node tree = driver.robot().lookup("#key-tree").query();
         driver.robot()
                 .interact(() -> tree.fireEvent(

@@ -105,9 +105,9 @@ class ModelArchitectureTest {
             .resideInAPackage("io.e3fx.app..")
             .and()
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
-            // This class writes a folder for a directory that is dragged out of the app.
+            // Exempt, because it writes a folder for a directory that is dragged out of the app.
             .and(not(named("OutgoingFiles")))
-            // These classes display a node of the key tree.
+            // Exempt, because they display a node of the key tree.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
             .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
             .should()
@@ -124,8 +124,8 @@ class ModelArchitectureTest {
             .callMethod(DirectoryTree.class, "listing");
 
     /**
-     * An own key (a key with the name of a directory) exists only in a tree. The formats package is exempt, because it
-     * writes keys as trees.
+     * Only tree code may deal with "own keys", which are keys that have the same name as a directory. The formats
+     * package is exempt, because it writes keys as trees.
      */
     @ArchTest
     static final ArchRule flatCodeIgnoresOwnKeys = noClasses()

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** A single-member cluster started outside the app: real etcd or our member, with the same flags. */
+/** A single-member cluster started outside the app: real etcd or an e3fx member, with the same flags. */
 public final class OneMember implements AutoCloseable {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -65,7 +65,7 @@ public final class OneMember implements AutoCloseable {
         this.process = start();
     }
 
-    /** Whether Debian's etcd-server, or another etcd 3.4, is installed. */
+    /** Whether an {@code etcd} executable is on the PATH. The tests expect version 3.4, as in Debian's etcd-server. */
     public static boolean isEtcdInstalled() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "etcd")));
@@ -89,17 +89,17 @@ public final class OneMember implements AutoCloseable {
                 List.of("etcd", "--enable-v2=false"), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
-    /** Starts our member, requiring client certificates. */
+    /** Starts an e3fx member that requires client certificates. */
     static OneMember ofOurs(Path folder, Certificates certificates) throws IOException {
         return new OneMember(ours(), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
-    /** Starts our member from the packaged jars. */
+    /** Starts an e3fx member from the packaged jars. */
     public static OneMember ofOurs(Path folder) throws IOException {
         return new OneMember(ours(), folder, 0);
     }
 
-    /** Starts our member with additional flags. */
+    /** Starts an e3fx member with additional flags. */
     public static OneMember ofOursWith(Path folder, String... flags) throws IOException {
         List<String> program = new ArrayList<>(ours());
         program.addAll(List.of(flags));

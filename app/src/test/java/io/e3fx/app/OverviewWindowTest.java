@@ -41,7 +41,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void clearsNospaceByKeyboard() {
+    void clearsNospaceAlarmUsingKeyboard() {
         connect();
         raiseAlarm();
         driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.R);
@@ -65,7 +65,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void missingVoterBlocksReclaimButNotLeadershipTransfer() {
+    void stoppedVoterBlocksReclaimingSpaceButNotLeadershipTransfer() {
         cluster = kit.cluster(3);
         cluster.member("m2").kill();
         connect();
@@ -89,7 +89,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void newAlarmClearsAlarmDisarmedMessage() {
+    void newAlarmClearsMessageAboutDisarmedAlarm() {
         connect();
         driver.open("overview");
         raiseAlarm();

@@ -16,7 +16,9 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
-/** Writes pictures of windows as small PNG files: with a palette of 256 colours, chosen by median cut. */
+/**
+ * Writes screenshots as small PNG files. Each file has a palette of 256 colours, selected by the median cut algorithm.
+ */
 final class PalettePng {
 
     private static final int COLOURS = 256;

@@ -156,7 +156,7 @@ class Pictures {
     private void writeFor(Duration duration) throws InterruptedException {
         long endNanos = System.nanoTime() + duration.toNanos();
         for (int i = 0; System.nanoTime() - endNanos < 0; i++) {
-            // Some writes fail during the election.
+            // Ignore the outcome, because some writes fail during the election.
             var _ = driver.workspace()
                     .cluster()
                     .session()

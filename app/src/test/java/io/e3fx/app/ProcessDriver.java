@@ -74,7 +74,10 @@ final class ProcessDriver extends Driver {
         }
     }
 
-    /** Waits for the end of a restart. A tab that was already open can be live before the last member is ready. */
+    /**
+     * Waits until the cluster has finished restarting. Waiting for a live tab is not enough, because an open tab can
+     * become live before the last member is ready.
+     */
     void awaitRestart() {
         await(
                 "the start has ended",

@@ -91,7 +91,10 @@ class RailTest extends KitWindow {
         expectPage("#section-overview");
     }
 
-    /** The connection is replaced, for example, after authentication is enabled. */
+    /**
+     * The app replaces its connection after authentication is enabled, for example. That must not resize the details
+     * pane.
+     */
     @Test
     void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
         driver.reveal("/k10");

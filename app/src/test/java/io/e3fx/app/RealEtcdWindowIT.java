@@ -209,8 +209,8 @@ class RealEtcdWindowIT {
     }
 
     /**
-     * A restored etcd does not reject an old auth token. It blocks until it reaches the Raft index that the token
-     * contains.
+     * The app must recover even though its auth token predates the restore. etcd does not reject such a token, but
+     * blocks the request until it reaches the Raft index in the token.
      */
     @Test
     void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {
@@ -238,7 +238,8 @@ class RealEtcdWindowIT {
         driver.await("the notice", ProcessDriver.START, () -> driver.showsToast("rolled back from revision 4 to 2"));
         driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put gets revision 3, the same revision that the app's save had before the restore.
+        // This put gets revision 3, as the app's save did before the restore. So a mod revision guard alone would let
+        // the app overwrite it.
         etcdctl(ROOT, "put", "/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()
@@ -262,8 +263,8 @@ class RealEtcdWindowIT {
     }
 
     /**
-     * Overfills the database. Only one value fits in a page, so the transaction passes the quota check, yet the
-     * database exceeds the quota even after defragmentation.
+     * Fills the database beyond its quota. The transaction is small enough to pass the quota check, but each value
+     * takes a whole database page. So the database exceeds the quota even after defragmentation.
      */
     private void fill() {
         String puts = IntStream.range(0, 40)

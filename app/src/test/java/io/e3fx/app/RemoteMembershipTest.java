@@ -21,7 +21,7 @@ class RemoteMembershipTest extends KitWindow {
     private static final String URL = "http://peers.invalid:2390";
 
     @Test
-    void replacesFailedMemberFromItsFinding() {
+    void removesFailedMemberAndShowsFlagsForItsReplacement() {
         show(3);
         cluster.member("m3").kill();
         driver.advance(Duration.ofSeconds(5));
@@ -67,7 +67,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void singleVoterClusterBlocksRemovalAndNewVoterButAllowsUrlChange() {
+    void singleVoterClusterAllowsUrlChangeButNotAddingOrRemovingVoter() {
         show(1);
         begin("REMOVE", 0);
         expectBlocked("The last voter");
@@ -162,7 +162,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void resolvesLostRequestAndResponseWithoutResending() {
+    void doesNotResendMemberAddAfterLostRequestOrResponse() {
         show(3);
         add("new", URL);
         cluster.traffic().dropNextRequest(named("MemberAdd"));

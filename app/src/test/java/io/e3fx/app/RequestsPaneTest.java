@@ -163,7 +163,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void readOnlyTabOnlyReads() {
+    void readOnlyTabRejectsWritesAndRunsReads() {
         put("/a", "1");
         openDialog(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         for (String write : List.of("put a b", "lease keep-alive 1", "alarm disarm", "compaction 1")) {
@@ -198,7 +198,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void boundsReadsAndWatches() {
+    void limitsSizeOfReadsAndWatches() {
         IntStream.rangeClosed(0, 10_000).forEach(i -> put("/d/" + i, "v"));
         openDialog(access(ApiVersion.V3));
         run("get --prefix ''");
@@ -234,7 +234,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void completesKeysAndRecallsCommandsWithoutPasswords() {
+    void completesKeysAndKeepsPasswordsOutOfHistory() {
         put("/my app/name", "1");
         openDialog(access(ApiVersion.V3));
         driver.type("get /m");

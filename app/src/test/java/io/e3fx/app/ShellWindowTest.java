@@ -64,7 +64,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void readOnlyModeDisablesWriteCommandsAndExplainsWhyOnShortcut() {
+    void readOnlyModeDisablesWriteCommandsAndTheirShortcutsShowReason() {
         put("/app/a", "text");
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.reveal("/app/a");
@@ -103,7 +103,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void nospaceDisablesOnlyPuts() {
+    void nospaceAlarmDisablesOnlyPuts() {
         put("/app/a", "text");
         connect();
         driver.reveal("/app/a");
@@ -118,7 +118,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void historyDialogRestoresOnlyAfterReadOnlyModeIsDisabled() {
+    void historyDialogRestoresValueOnlyAfterReadOnlyModeIsDisabled() {
         put("/app/a", "first");
         put("/app/a", "second");
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));

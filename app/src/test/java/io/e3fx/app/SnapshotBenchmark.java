@@ -96,7 +96,8 @@ class SnapshotBenchmark {
                 .redirectOutput(folder.resolve("etcd.log").toFile())
                 .start();
         try {
-            // etcd listens before it has loaded its index, and etcdctl waits for the response.
+            // No retry is needed: etcd accepts the connection while it is still loading its index, and etcdctl waits
+            // for the response.
             assertThat(run(
                             "etcdctl",
                             "--endpoints=" + client,
@@ -117,7 +118,7 @@ class SnapshotBenchmark {
         byte[] value = new byte[VALUE_BYTES];
         new SplittableRandom(number).nextBytes(value);
         long revision = number + 2L;
-        // A prime stride visits every key once, out of key order.
+        // Multiplying by a prime shuffles the keys, while still writing each key once.
         KeyValue kv = KeyValue.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key((int) (number * 1_000_003L % KEYS))))
                 .setValue(ByteString.copyFrom(value))

@@ -153,7 +153,7 @@ class SshTunnelIT {
         "IgnoreUnknown UseKeychain;UseKeychain yes",
         "AddressFamily inet6;ProxyCommand ssh -F CONFIG -W %h:%p plain"
     })
-    void overridesOptionsThatWouldBreakTheTunnel(String options) throws Exception {
+    void overridesSshConfigOptionsThatWouldBreakTheTunnel(String options) throws Exception {
         Path config = home.resolve("config");
         String lines = options.replace(';', '\n').replace("CONFIG", config.toString());
         Files.writeString(config, "Host lax\n" + lines + "\n" + Files.readString(config));
@@ -176,7 +176,7 @@ class SshTunnelIT {
 
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
-    void bothTransportsVerifyMemberHostname(ApiVersion api) throws Exception {
+    void v2AndV3ClientsVerifyMemberHostname(ApiVersion api) throws Exception {
         ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
         try (var _ = tunnel.hold();
                 ClusterClient client = client(api, "https://localhost:" + secure.port(), tunnel)) {
@@ -201,7 +201,10 @@ class SshTunnelIT {
         }
     }
 
-    /** The members are also reachable directly, so a request that wrongly bypassed the tunnel would succeed. */
+    /**
+     * The members are also reachable directly, so the failing requests prove that the client does not bypass the
+     * tunnel.
+     */
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
     void cancelledPromptBlocksRequestsAndFurtherPrompts(ApiVersion api) throws Exception {
@@ -272,9 +275,10 @@ class SshTunnelIT {
             assertThat(app.inputReader().readLine()).isEqualTo("up");
             List<ProcessHandle> children = app.children().toList();
             assertThat(children).isNotEmpty();
-            // Unlike Process.destroyForcibly, this leaves the pipes open.
+            // Kill through the ProcessHandle, because Process.destroyForcibly would also close the pipes to the app.
             app.toHandle().destroyForcibly();
-            // An unreaped zombie process still counts as alive, but has no command.
+            // Wait for the children to exit. Check command() rather than isAlive(), which is still true for a zombie
+            // process.
             WaitForAsyncUtils.waitFor(
                     60,
                     TimeUnit.SECONDS,
@@ -286,7 +290,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void readsTlsFilesOnTheHostWithOneLogin(@TempDir Path server) throws Exception {
+    void readsTlsFilesFromSshHostWithOneLogin(@TempDir Path server) throws Exception {
         Path key = Files.copy(tls.files().key().orElseThrow(), server.resolve("it's a $key"));
         try (Sshd host = new Sshd(server, 1)) {
             var _ = host.client(home);
@@ -310,7 +314,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void tunnelCommandIsRestartedAndStopped() throws Exception {
+    void tunnelCommandRestartsAfterExitAndStopsWhenReleased() throws Exception {
         int port = FreePorts.next();
         ConnectionSettings access = forwarded(
                 port, "ssh -F %s/config -N -L 127.0.0.1:%d:127.0.0.1:%d lax".formatted(home, port, plain.port()));
@@ -326,7 +330,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void tunnelCommandDoesNotAdoptAnotherServerOnItsPort() throws Exception {
+    void tunnelCommandFailsIfItsPortIsInUse() throws Exception {
         assertThat(tunnelFailure(forwarded(plain.port(), "cat")).kind()).isEqualTo(TunnelFailure.Kind.PORT_IN_USE);
     }
 

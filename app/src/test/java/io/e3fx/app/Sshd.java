@@ -62,8 +62,9 @@ final class Sshd implements AutoCloseable {
     }
 
     /**
-     * An ssh command that ignores ~/.ssh. It defines the hosts "plain", "locked", "stranger", "lax", and "inner", which
-     * uses "plain" as its jump host.
+     * Returns an ssh command that ignores ~/.ssh. Its configuration defines five hosts: "plain", "locked" (the key has
+     * a passphrase), "stranger" (the key is missing), "lax" (no strict host key checking) and "inner" (reached through
+     * "plain").
      */
     List<String> client(Path home) throws IOException {
         Path config = Files.writeString(home.resolve("config"), """

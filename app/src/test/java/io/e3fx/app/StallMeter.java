@@ -30,7 +30,10 @@ public final class StallMeter {
     /** The width of a histogram bucket. */
     private static final long BUCKET_NANOS = 100_000;
 
-    /** The last bucket takes all longer waits: at that point the app has hung, and the exact time is irrelevant. */
+    /**
+     * The number of histogram buckets, enough for 60 seconds. Longer waits count in the last bucket, because the exact
+     * length of a hang is irrelevant.
+     */
     private static final int BUCKETS = (int) (TimeUnit.SECONDS.toNanos(60) / BUCKET_NANOS);
 
     private static final int FRAMES = 80;

@@ -19,7 +19,7 @@ class StallMeterTest {
     private static final Duration STALL = Duration.ofMillis(200);
 
     @Test
-    void recordsStallWithCauseAndWeightsItByDuration() {
+    void recordsDurationAndStackTraceOfStall() {
         StallMeter meter = new StallMeter();
         Thread sampler = Thread.currentThread();
         AtomicBoolean isBusy = new AtomicBoolean();
@@ -38,7 +38,7 @@ class StallMeterTest {
     }
 
     @Test
-    void samplesIdleThreadEveryMillisecondWithoutStalls() {
+    void samplesIdleFxThreadEveryMillisecond() {
         StallMeter meter = StallMeter.start();
         await(() -> meter.stalls().samples() > 50);
         Stalls stalls = meter.stop();
@@ -59,7 +59,7 @@ class StallMeterTest {
 
     private static void keepBusy(AtomicBoolean isBusy, Thread sampler) {
         isBusy.set(true);
-        // The sampler waits without a timeout only after it has read this thread's stack.
+        // Wait until the sampler has captured this thread's stack. Only then does it enter the WAITING state.
         await(() -> sampler.getState() == Thread.State.WAITING);
         long end = System.nanoTime() + STALL.toNanos();
         while (System.nanoTime() < end) {

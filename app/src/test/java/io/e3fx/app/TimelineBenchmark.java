@@ -44,9 +44,9 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * Benchmarks the app in two scenarios: on real etcd at 200 writes per second, with the timeline alternately shown and
- * hidden, and idle on a local cluster. {@code -De3fx.bench.seconds} sets the duration of the load; the idle phases take
- * a quarter of that time.
+ * Benchmarks the app in two scenarios. In the first, real etcd receives 200 writes per second while the timeline is
+ * alternately shown and hidden. In the second, the app is idle on a local cluster. {@code -De3fx.bench.seconds} sets
+ * the duration of the load; the idle phases take a quarter of that time.
  */
 @ExtendWith(FxExtension.class)
 class TimelineBenchmark {

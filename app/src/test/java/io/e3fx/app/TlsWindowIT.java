@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
-/** Connecting with client certificates, which the test kit does not simulate. */
+/** Tests connecting with client certificates, which the test kit does not simulate. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 class TlsWindowIT {

@@ -30,7 +30,7 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
-    void deleteKeyStartsDraftButTabKeyDoesNot() {
+    void pressingDeleteStartsDraftButPressingTabDoesNot() {
         connect();
         focusValue("old");
         driver.press(KeyCode.TAB);

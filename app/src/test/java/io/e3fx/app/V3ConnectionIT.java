@@ -78,7 +78,8 @@ class V3ConnectionIT {
         V3Client client = impatientClient(proxy);
         WatchStream watch = client.keys().follow(TreePath.ROOT, 0);
 
-        // Each ping takes two thirds of the idle timeout.
+        // Wait for two ping responses, so that the watch is idle for longer than the idle timeout. Pings are two thirds
+        // of that timeout apart.
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");
@@ -90,7 +91,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void defragmentationOutlastsIdleTimeout() throws Exception {
+    void defragmentationMayTakeLongerThanIdleTimeout() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
@@ -293,7 +294,7 @@ class V3ConnectionIT {
     }
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
-        // List the top directory, as the Refresh command does first.
+        // List the root first, as the Refresh command does.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
         return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::path)

@@ -88,7 +88,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void watchReportsDirectoryOfMassDeleteFirstAndIsLiveOnlyAfterAllEvents() throws Exception {
+    void massDeleteReportsDirectoryFirstAndWatchIsLiveAfterLastEvent() throws Exception {
         for (int i = 0; i < 6_000; i++) {
             cluster.put("/a/big/" + i, "");
         }
@@ -174,7 +174,7 @@ class V3ConnectionTest {
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
         apply(new AccountChange.GrantPermission("u", reading("/b/")));
-        // Setting a password invalidates the user's tokens.
+        // Set the same password again to invalidate the user's tokens, which forces the session to log in again.
         apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
         assertThat(session.keys().findInTree(TreePath.of("/a/k"))).isPresent();
 
@@ -239,7 +239,7 @@ class V3ConnectionTest {
     }
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
-        // List the top directory, as the Refresh command does first.
+        // List the root first, as the Refresh command does.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
         return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::path)

@@ -383,7 +383,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void kubernetesValueBlocksKeyWritesButNotMaintenance() throws Exception {
+    void detectingKubernetesDataBlocksKeyWritesButNotMaintenance() throws Exception {
         put("/registry/services/web", "not Kubernetes");
         connect();
         KeyAccess keys = driver.workspace().cluster().access();
@@ -472,7 +472,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void reloadsARestoredClusterAndRejectsOldRevisions() throws Exception {
+    void clusterRestoreReloadsKeysClearsUndoAndMakesDraftConflict() throws Exception {
         put("/k", "in the snapshot");
         cluster.enableAuth();
         var backup = cluster.state();

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Features that the headless platform lacks: the system clipboard and a real mouse. */
+/**
+ * Tests the features that need a real display, because the headless platform has no system clipboard and no real mouse.
+ */
 @ExtendWith(FxExtension.class)
 class WindowOnDisplay {
 
@@ -138,7 +140,8 @@ class WindowOnDisplay {
         List<Path> before = dragFolders();
         Point2D row = middle(driver.label("key"));
         drag(row, row.add(60, 0));
-        // The drag was released where nothing accepts it, which the system reports as leaving the window.
+        // The system reports a drop that nothing accepts as if the drag had left the window. Wait to see whether the
+        // app mistakenly writes a file.
         Frames.await(90);
         assertThat(dragFolders()).isSubsetOf(before);
     }
@@ -150,7 +153,10 @@ class WindowOnDisplay {
         }
     }
 
-    /** The test display has no compositor, so transparent areas appear white. */
+    /**
+     * The menu must fill its popup window, because a transparent margin appears white on a display without a
+     * compositor, such as the test display.
+     */
     @Test
     void menuPopupIsOpaque() {
         driver.robot().clickOn("File");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** The write probe goes through the Raft log and changes nothing, on real etcd and on our member. */
+/** Tests that the write probe goes through the Raft log and changes no data, on both etcd and e3fx. */
 class WriteProbeIT {
 
     private static final int PROBES = 5;
@@ -135,7 +135,7 @@ class WriteProbeIT {
         return failures;
     }
 
-    /** Retries until the probe reaches the member, because its timeouts are too short for a busy machine. */
+    /** Retries until the probe reaches the member, because the probe's timeouts are too short for a busy machine. */
     private static Optional<EtcdException> sendUntilReached(Session session) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {

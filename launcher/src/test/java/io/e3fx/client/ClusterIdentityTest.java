@@ -82,7 +82,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void sendsNoWriteToResetMemberEvenAfterItsIndexRecovers() throws Exception {
+    void sendsNoWriteToRolledBackMemberEvenAfterItsIndexCatchesUp() throws Exception {
         client.get("/a");
         assertThat(identity.retireIfRolledBack()).isEmpty();
         etcdIndex = 5;

@@ -25,7 +25,7 @@ final class AutoCompaction {
     private final Retention retention;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /** The newest revision that is known to be too old. */
+    /** The newest revision that is known to be older than the retention setting allows. */
     private long oldRevision;
 
     /** The revision that the store had at the time {@code nanos}. */

@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
  * @param fetch fetches the cluster info from the given peers, with a timeout per peer
  */
 record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> fetch) {
-    /** The timeout for a busy peer, as in etcd. Connecting to a stopped peer fails immediately. */
+    /**
+     * How long to wait for a peer's response, as in etcd. A stopped peer causes no wait, because connecting to it fails
+     * immediately.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     static Bootstrap overTheNetwork(StartupRequests requests) {
@@ -58,8 +61,8 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkIsNew(info, id);
             }
-            // Also match by peer URL, because the flags do not yield the ID of a member that joined later or changed
-            // its peer URLs.
+            // Also look for this member by peer URL. The ID derived from the flags is wrong if the member joined after
+            // the bootstrap or has changed its peer URLs.
             for (ClusterMember member : info.membership().members()) {
                 if (addresses(member.peerUrls()).equals(ownAddresses)) {
                     checkIsNew(info, member.id());

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the hash of this member's v3 keys with those of its peers, on a thread of its own. A peer that cannot
- * compute the same hash, for whatever reason, is skipped.
+ * Compares the hash of this member's v3 keys with its peers' hashes, on a dedicated thread. A peer is skipped if it
+ * returns no hash for the requested revision, for whatever reason.
  */
 final class CorruptionChecker implements AutoCloseable {
     /** How long the initial check may delay a start. */
@@ -69,7 +69,7 @@ final class CorruptionChecker implements AutoCloseable {
             try {
                 check.run();
             } catch (RuntimeException e) {
-                // An exception would cancel all later checks.
+                // Log the exception, because the executor would cancel all later checks if it propagated.
                 log.warn("corruption check failed", e);
             }
         };

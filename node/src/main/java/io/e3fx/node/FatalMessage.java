@@ -20,7 +20,7 @@ record FatalMessage(String line, Optional<Throwable> trace) {
     private static final int MAX_CAUSES = 10;
 
     static FatalMessage of(String what, Throwable failure) {
-        // Ratis wraps the OS error in exceptions that omit its message.
+        // Search the chain of causes, because Ratis wraps the OS error in exceptions that omit its message.
         Optional<String> diskFull = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .flatMap(cause -> DISK_FULL.stream().filter(String.valueOf(cause.getMessage())::contains))

@@ -72,12 +72,14 @@ public final class Main {
             fail(e);
         }
         Logger log = LoggerFactory.getLogger(Main.class);
-        // Ratis's shaded gRPC uses java.util.logging, and logs only internal details below WARNING.
+        // Limit java.util.logging to warnings and errors. Ratis's shaded gRPC uses it, and logs only internal details
+        // at lower levels.
         java.util.logging.Logger.getLogger("").setLevel(Level.WARNING);
         warnings.forEach(log::warn);
         try {
             Shutdown shutdown = new Shutdown();
-            // The member cannot work correctly once one of its threads has died.
+            // Treat any uncaught exception as fatal, because the member cannot work correctly once one of its threads
+            // has died.
             Thread.setDefaultUncaughtExceptionHandler(
                     (thread, failure) -> shutdown.failed("thread " + thread.getName(), failure));
             Runtime.getRuntime()
@@ -138,11 +140,15 @@ public final class Main {
             if (isRemoved) {
                 printError(new RemovedException());
             }
-            // Set the status explicitly. After a signal it would be 128 or more, which suggests a failure.
+            // Set the exit status explicitly. After a signal, the JVM would exit with 128 or more, which suggests a
+            // failure.
             Runtime.getRuntime().halt(STOPPED);
         }
 
-        /** Halts immediately, because cleanup is no longer safe. */
+        /**
+         * Logs the fatal error and halts the JVM. The shutdown hooks are skipped, because cleanup is not safe after
+         * such an error.
+         */
         @Override
         public void failed(String what, Throwable cause) {
             FatalMessage message = FatalMessage.of(what, cause);

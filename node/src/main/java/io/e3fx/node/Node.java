@@ -362,7 +362,7 @@ final class Node implements AutoCloseable {
             try {
                 folder.markRemoved();
             } catch (IOException e) {
-                // On its next start the member learns of the removal from its peers.
+                // A warning is enough: on its next start, the member learns of the removal from its peers.
                 log.warn("cannot record that this member was removed: {}", e.toString());
             }
             terminationListener.removed();

@@ -16,8 +16,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Waits for the owner (the process that started this member) to exit, which closes a pipe to this member. The member
- * then exits too, unless it is detached. A detached member exits once its marker file is deleted and no owner holds the
- * adjacent {@code lock} file. It also exits when {@code stop-PID} appears there, because Windows has no SIGTERM.
+ * then exits too, unless a marker file says that it is detached.
+ *
+ * <p>A detached member exits once the marker file is deleted and no owner holds the {@code lock} file in the same
+ * directory. It also exits when a file named {@code stop-PID} appears in that directory; this replaces SIGTERM on
+ * Windows.
  */
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
@@ -30,8 +33,8 @@ final class OwnerWatch {
     /**
      * Blocks until this member should exit.
      *
-     * @param pipe carries no data; EOF signals that the owner has exited
-     * @param detachMarker a marker file; EOF is ignored while it exists
+     * @param pipe the pipe from the owner; it carries no data, and EOF signals that the owner has exited
+     * @param detachMarker while this file exists, the member keeps running after EOF
      * @param interval the polling interval for the marker file
      */
     static void await(InputStream pipe, Optional<Path> detachMarker, Duration interval) throws InterruptedException {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * publishes its name and client URLs once per start.
  */
 final class PeriodicProposals implements AutoCloseable {
-    /** As in etcd, a key is deleted within 0.5 s of its expiration (recorded case ttl-expiry). */
+    /** The tick interval. As in etcd, a v2 key is deleted within 0.5 s of its expiration (recorded case ttl-expiry). */
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** The tick interval while compaction is freeing memory or writes may fill the quota. */
@@ -134,7 +134,7 @@ final class PeriodicProposals implements AutoCloseable {
         }
     }
 
-    /** Runs on the ticker thread. */
+    /** Makes the proposals that are due. Runs on the ticker thread. */
     void tick() {
         try {
             Leadership leadership = consensus.leadership();

@@ -42,7 +42,7 @@ final class RaftMetrics implements Measurements {
         peers.succeeded(follower.text(), roundTrip);
     }
 
-    /** As in etcd, heartbeats are not counted in /v2/stats/leader. */
+    /** Updates only the peer metrics. As in etcd, heartbeats are not counted in /v2/stats/leader. */
     @Override
     public void heartbeatResponded(MemberId follower, Duration roundTrip) {
         peers.succeeded(follower.text(), roundTrip);

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Makes the periodic proposals for the v3 store. Each member publishes its quota; the leader compacts old history and
- * drives the sweep that frees its memory on all members. Confined to the ticker thread.
+ * Makes the periodic proposals for the v3 store. Each member publishes its quota. The leader also compacts old history,
+ * and proposes the entries that make all members free the compacted history. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
     /** How long after a write the store counts as growing, so that the quota is checked more often. */
@@ -63,7 +63,8 @@ final class V3PeriodicProposals {
     /**
      * Makes the next proposal, unless the previous one is still in flight.
      *
-     * @return whether the next call should come soon, because memory is being freed or writes may fill the quota
+     * @return whether to call this method again soon, because compacted history is being freed or recent writes may
+     *     fill the quota
      */
     boolean tick(Leadership.Role role) {
         State state = consensus.applied().state();

@@ -17,7 +17,7 @@ class AlertMetricsTest {
     void exportsAlertMetricsAndCountsAppliedRequests(@TempDir Path folder) throws Exception {
         try (StartedNode node = StartedNode.alone(folder, "--quota-backend-bytes=1000000")) {
             node.post("/v3/kv/put", "{\"key\":\"YQ==\"}");
-            node.post("/v3/kv/put", "{\"key\":\"YQ==\",\"lease\":1}"); // The lease does not exist.
+            node.post("/v3/kv/put", "{\"key\":\"YQ==\",\"lease\":1}"); // This put fails: lease 1 does not exist.
             node.post("/v3/kv/txn", """
                     {"success":[{"request_put":{"key":"Yg=="}},{"request_txn":{"success":[{"request_put":{"key":"Yw=="}}]}}]}""");
             node.post("/v3/kv/deleterange", "{\"key\":\"Yg==\"}");

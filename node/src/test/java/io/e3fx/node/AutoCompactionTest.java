@@ -20,7 +20,7 @@ class AutoCompactionTest {
     private static final long QUOTA = 1_000_000;
 
     @Test
-    void retainsNewestRevisionsWithTenPercentSlack() {
+    void compactsOnceHistoryExceedsRetainedRevisionsByTenPercent() {
         AutoCompaction compaction = new AutoCompaction(new Retention.Revisions(100));
 
         assertThat(due(compaction, 109, -1, 0)).isEmpty();

@@ -80,7 +80,7 @@ class BootstrapTest {
     }
 
     @Test
-    void joinFailsWithWrongPeerUrls() {
+    void joinFailsIfAnotherMembersPeerUrlsAreWrong() {
         responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> wrong = new TreeMap<>(ALL);
         wrong.put("a", urls(8));
@@ -90,7 +90,7 @@ class BootstrapTest {
     }
 
     @Test
-    void joinFailsWithWrongOwnUrls() {
+    void joinFailsIfOwnPeerUrlsAreWrong() {
         responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> swapped = new TreeMap<>(ALL);
         swapped.put("c", urls(4));
@@ -99,7 +99,7 @@ class BootstrapTest {
     }
 
     @Test
-    void admittedMemberCannotRejoinWithoutData() {
+    void registeredMemberCannotRejoinWithoutData() {
         Membership admitted = done(added(INITIAL_MEMBERS.membership()).admit(NEW, new DataId(1)));
         responses = List.of(known(admitted, 9));
         assertThatThrownBy(() -> bootstrap.join("c", ALL, DATA))

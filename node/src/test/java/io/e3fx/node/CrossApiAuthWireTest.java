@@ -91,8 +91,8 @@ class CrossApiAuthWireTest {
     }
 
     /**
-     * Without the root check, anyone could become root on the API that has auth disabled, and then change the
-     * membership.
+     * While only v3 has auth enabled, these v2 requests need the v3 root user. Otherwise anyone could make themselves
+     * the v2 root user and then change the membership.
      */
     @ParameterizedTest
     @CsvSource({

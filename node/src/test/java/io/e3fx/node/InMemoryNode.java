@@ -47,7 +47,7 @@ public final class InMemoryNode implements AutoCloseable {
     /** The token that authorizes admin requests. */
     public static final String TOKEN = "0123456789abcdef".repeat(4);
 
-    /** The default of a real member. */
+    /** The default request timeout of a real member. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(7);
 
     private final WatchHub hub;

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class IncompatiblePeersTest {
-    /** An empty HTTP/2 SETTINGS frame: the first release's peer port speaks gRPC. */
+    /**
+     * The greeting of an incompatible peer: an empty HTTP/2 SETTINGS frame. The first e3fx release sends one, because
+     * its peer port speaks gRPC.
+     */
     private static final byte[] OTHER_GREETING = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
     @TempDir
@@ -37,7 +40,7 @@ final class IncompatiblePeersTest {
     }
 
     @Test
-    void startsDespiteIncompatibleMinority() throws Exception {
+    void startsIfOnlyMinorityRunsIncompatibleRelease() throws Exception {
         try (ServerSocket one = otherRelease();
                 StartedNode node = start("new", url(one), StartedNode.freeUrl())) {
             assertThat(node.get("/version").statusCode()).isEqualTo(200);

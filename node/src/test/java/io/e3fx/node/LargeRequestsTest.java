@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests requests larger than 12 MiB, the log entry size that every member supports. */
+/**
+ * Tests requests larger than 12 MiB. Every member supports log entries up to that size; larger ones require a raised
+ * {@code --max-request-bytes}.
+ */
 @Timeout(180)
 class LargeRequestsTest {
     private static final String RAISED = "--max-request-bytes=" + (16 << 20);

@@ -60,7 +60,7 @@ class ListenersTest {
     }
 
     @Test
-    void httpUrlServesEverythingButGrpc(@TempDir Path folder) throws Exception {
+    void httpOnlyListenerServesEverythingButGrpc(@TempDir Path folder) throws Exception {
         int port = FreePorts.next();
         String http = "http://127.0.0.1:" + port;
         try (StartedNode node = StartedNode.alone(folder, "--listen-client-http-urls=" + http)) {
@@ -89,7 +89,7 @@ class ListenersTest {
     }
 
     @Test
-    void fileOrSocketInUseIsNotReplaced(@TempDir Path folder) throws Exception {
+    void unixListenerDoesNotReplaceRegularFileOrLiveSocket(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("f"), "content");
         Path socket = folder.resolve("s");
         try (ServerSocketChannel _ = listen(socket)) {

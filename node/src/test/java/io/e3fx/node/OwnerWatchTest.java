@@ -60,7 +60,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void detachedMemberConsumesItsStopRequest() throws Exception {
+    void detachedMemberStopsOnRequestAndDeletesRequestFile() throws Exception {
         Files.createFile(stay);
         Path request = Files.createFile(
                 folder.resolve("stop-" + ProcessHandle.current().pid()));
@@ -71,7 +71,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void detectsHeldLock() throws Exception {
+    void detectsWhetherOwnerHoldsLockFile() throws Exception {
         assertThat(OwnerWatch.isHeld(folder.resolve("missing"))).isFalse();
         assertThat(OwnerWatch.isHeld(lock)).isFalse();
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {

@@ -152,7 +152,7 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void retriesPublicationUntilItSucceeds() throws Exception {
+    void retriesPublishingClientUrlsUntilCommitted() throws Exception {
         cluster.role = Leadership.Role.FOLLOWER;
         proposals.start();
         for (int i = 0; i < 3; i++) {
@@ -169,13 +169,14 @@ class PeriodicProposalsTest {
                         .orElseThrow()
                         .clientUrls())
                 .isEqualTo(PUBLICATION.clientUrls());
-        // The ticker has one thread, so a repeated publication would arrive before the proposal expected below.
+        // Check that the client URLs are not published again. The ticker has one thread, so a repeat would arrive
+        // before the proposal expected below.
         cluster.role = Leadership.Role.LEADER;
         assertThat(cluster.take()).isEqualTo(SET_CLUSTER_VERSION);
     }
 
     @Test
-    void retriesPublicationThatThrows() throws Exception {
+    void retriesPublishingClientUrlsAfterException() throws Exception {
         cluster.role = Leadership.Role.FOLLOWER;
         cluster.rejections.set(2);
         proposals.start();

@@ -21,9 +21,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that a data directory and a {@code save} file recorded in data format 2 load completely and migrate to format
- * 3. Both contain compacted v3 history, two leases, a user and a v2 key. After its snapshot, the directory's log adds a
- * learner, fails to add a second, and removes the first. Never re-record these files.
+ * Checks that files recorded in data format 2 load completely and migrate to format 3. Never re-record these files.
+ *
+ * <p>The files are a data directory and a snapshot written by {@code save}. Both contain compacted v3 history, two
+ * leases, a user and a v2 key. The data directory also has Raft log entries after its last snapshot: they add a
+ * learner, fail to add a second, and remove the first.
  */
 @Timeout(120)
 class RecordedFormatTest {
@@ -34,7 +36,7 @@ class RecordedFormatTest {
     private Path folder;
 
     @Test
-    void upgradesDataFormatOnlyWhenRaisedLearnerLimitIsUsed() throws Exception {
+    void upgradesDataFormatOnlyWhenLearnerIsAddedWithRaisedMaxLearners() throws Exception {
         unpack();
         try (StartedNode node = StartedNode.alone(folder, FLAGS)) {
             assertWhole(node);
@@ -53,14 +55,14 @@ class RecordedFormatTest {
     }
 
     @Test
-    void savedFileBootstrapsACluster() throws Exception {
+    void savedSnapshotBootstrapsCluster() throws Exception {
         try (StartedNode node = StartedNode.alone(folder, "--initial-snapshot=" + RECORDED.resolve("saved.snap"))) {
             assertWhole(node);
         }
     }
 
     @Test
-    void savedFileOfFormatThreeKeepsItsLeaseCheckpoint() throws Exception {
+    void snapshotInFormatThreeKeepsLeaseCheckpoint() throws Exception {
         try (InputStream in =
                 Files.newInputStream(RECORDED.resolveSibling("format-3").resolve("saved.snap"))) {
             State state = AppliedCodec.read(in, Heap.ofThisProcess()).state();

@@ -26,7 +26,7 @@ final class StartedNode implements AutoCloseable, TerminationListener {
     private final Invocation.Run run;
     private final Node node;
 
-    /** Returns before the member is ready, so that others can be started. */
+    /** Starts a member. Returns before it is ready, so that the test can start the other members. */
     StartedNode(List<String> flags, Map<String, String> variables) throws Exception {
         run = (Invocation.Run) Invocation.of(flags, variables);
         node = Node.start(run.config(), flags, this, () -> ready.complete(null));

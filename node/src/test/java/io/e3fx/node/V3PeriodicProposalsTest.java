@@ -28,7 +28,7 @@ class V3PeriodicProposalsTest {
     private final InMemoryConsensus consensus = new InMemoryConsensus(SELF, State.initial(ONE), new NoOpListener());
 
     @Test
-    void publishesQuotaOnceFormatSupportsIt() {
+    void publishesQuotaOnceDataFormatSupportsIt() {
         V3PeriodicProposals periodic = periodic(1000, new Retention.Everything());
         periodic.tick(Role.FOLLOWER);
         assertThat(store()).isEqualTo(V3Store.EMPTY);
@@ -42,7 +42,7 @@ class V3PeriodicProposalsTest {
     }
 
     @Test
-    void leaderCompactsAndSweepsHistory() {
+    void leaderCompactsAndFreesHistory() {
         propose(new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH));
         V3PeriodicProposals periodic = periodic(0, new Retention.Revisions(10));
         V3Request<?> put = new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, 0, Set.of());

@@ -220,8 +220,8 @@ public enum AwkwardCluster {
         }
 
         /**
-         * Injects the remaining faults and gives clients time to notice them. They are injected late because they would
-         * prevent the test from connecting and setting up.
+         * Injects the faults that would have prevented the test from connecting and setting up, and gives clients time
+         * to notice them.
          */
         public void injectLateFaults() {
             while (!lateFaults.isEmpty()) {

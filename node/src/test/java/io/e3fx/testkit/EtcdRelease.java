@@ -18,7 +18,9 @@ import java.util.List;
 
 /** The etcd release whose gRPC responses a test cluster emulates. */
 public enum EtcdRelease {
-    /** The responses of our members, without the quota that etcd 3.6 added to Status. */
+    /**
+     * The responses of etcd 3.5. They are those of an e3fx member, minus the quota field that etcd 3.6 added to Status.
+     */
     V3_5,
     /**
      * The responses of etcd 3.7, as recorded in {@code etcd-3.7.1.txt}. {@code EtcdReleaseTest} replays that recording.

@@ -25,8 +25,8 @@ public final class TestKit implements AutoCloseable {
     private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
 
     /**
-     * The next simulated port. The numbers are unassigned, so that a client that accidentally bypasses the simulated
-     * network reaches no real server.
+     * The next simulated port. It starts in a range that is assigned to no service, so that a client that accidentally
+     * bypasses the simulated network reaches no real server.
      */
     private final AtomicInteger nextPort = new AtomicInteger(287);
 

@@ -168,7 +168,10 @@ public final class TestMember {
         }
     }
 
-    /** Counts a heartbeat in the metrics, from which clients learn that an unreachable peer is up. */
+    /**
+     * Records a heartbeat to the peer in this member's metrics. A client that cannot reach the peer learns from these
+     * metrics that it is up.
+     */
     void exchangeHeartbeat(TestMember peer) {
         if (!peer.equals(this)
                 && Stream.of(this, peer).allMatch(member -> member.replica.link() != ReplicatedLog.Link.DISCONNECTED)) {

@@ -30,7 +30,10 @@ class VirtualSchedulerTest {
         assertThat(woken.resultNow()).isEqualTo(Duration.ofHours(2).toNanos());
     }
 
-    /** The two threads are hard to detect as busy: neither calls the scheduler, and usually one of them is parked. */
+    /**
+     * This is a hard case for {@code settle()}: the two threads look idle, because neither calls the scheduler and
+     * usually one of them is parked.
+     */
     @Test
     void settlesOnlyAfterThreadsHaveStoppedWakingEachOther() {
         for (int round = 0; round < 200; round++) {

@@ -159,8 +159,8 @@ final class ConnectFields extends VBox {
 
     private void fill(Preset preset) {
         fill(preset.options());
-        // Omit the metrics URL if there is a tunnel command: it may not forward the metrics port, and another etcd
-        // could be listening there.
+        // Omit the metrics URL if there is a tunnel command. The command might not forward the metrics port, and the
+        // URL could then reach an unrelated etcd.
         metrics.setText(command.getText().isBlank() ? Preset.METRICS_URL : "");
         useRemoteFiles();
     }

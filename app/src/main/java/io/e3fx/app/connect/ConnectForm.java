@@ -108,7 +108,7 @@ public record ConnectForm(
         }
     }
 
-    /** Where the TLS files are read. */
+    /** Where the TLS files are read from: this machine, the SSH host, or the SSH host with sudo. */
     public enum Location {
         LOCAL,
         SSH,

@@ -67,7 +67,7 @@ public record Connection(
 
     /** Returns a copy whose form describes the given settings, without passwords. */
     public Connection with(ConnectionSettings access) {
-        // In v2 mode the settings always report a slash, so switch to v3 to get the user's separator.
+        // Read the settings as v3 to get the separator that the user entered. For v2, the separator is always a slash.
         ConnectionSettings typed = access.with(ApiVersion.V3);
         Route route = access.route().orElse(null);
         ConnectForm.Location location = route instanceof Route.Ssh(var _, RemoteFiles files)

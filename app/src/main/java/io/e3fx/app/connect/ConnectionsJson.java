@@ -45,9 +45,9 @@ public final class ConnectionsJson {
             "metrics");
 
     /**
-     * The prefix of the stored addresses of a connection with a tunnel command or remote TLS files. Earlier releases
-     * ignore those fields and would connect to whatever listens on the local port; the prefix makes them reject the
-     * address instead.
+     * A prefix that is added to a connection's stored addresses if the connection has a tunnel command or remote TLS
+     * files. Earlier releases ignore those settings and would connect to whatever listens on the local port. The prefix
+     * makes them reject the address instead.
      */
     private static final String GUARD = "needs-tunnel://";
 
@@ -186,8 +186,8 @@ public final class ConnectionsJson {
         }
         ConnectForm.Location location =
                 value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
-        // Remove GUARD only if the tunnel is still configured: an earlier release may have saved the connection without
-        // it.
+        // Strip the GUARD prefix from the addresses only if a tunnel is still configured. An earlier release may have
+        // dropped the tunnel when it saved the connection.
         boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
         return new Connection(
                 json.text("name"),

@@ -119,7 +119,7 @@ public final class ConnectionsView extends VBox {
         return row;
     }
 
-    /** Creates a coloured dot. */
+    /** Creates the dot that shows a connection's colour. */
     public static Region mark(Connection.Colour colour) {
         Region mark = new Region();
         mark.getStyleClass().addAll("connection-mark", "mark-" + colour.name().toLowerCase(Locale.ROOT));

@@ -22,7 +22,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 
-/** The input for a command, with its history and the completion of keys. */
+/** The text field for a command, with a command history and autocompletion of key names. */
 final class CommandField extends VBox {
 
     private static final int MAX_HISTORY = 100;
@@ -120,7 +120,7 @@ final class CommandField extends VBox {
 
     private void offer(List<Bytes> names, String word, int end) {
         choices.getItems().clear();
-        // Binary and invisible characters cannot be typed as an argument.
+        // Omit keys with binary data or invisible characters, which cannot be typed as an argument.
         names.stream().filter(name -> name.toString().equals(name.text())).forEach(name -> {
             String quoted = word.startsWith("\"") ? name.quoted() : Quoting.sh(name.text());
             MenuItem item = Nodes.menuItem(name.text(), () -> line.replaceText(end - word.length(), end, quoted));

@@ -71,7 +71,8 @@ final class EtcdctlParser {
             return rest.isBlank() || rest.startsWith("|") ? "" : rest.substring(1);
         }
         Matcher document = HERE_DOCUMENT.matcher(rest);
-        // Reject text that a shell would expand, which it does if the delimiter is unquoted.
+        // If the here-document's delimiter is unquoted, a shell would expand $, ` and \ in the text, so reject those
+        // characters.
         if (!document.matches()
                 || (document.group(1).isEmpty() && !document.group(3).matches("[^$`\\\\]*"))) {
             throw new UnsupportedSyntaxException("<<");

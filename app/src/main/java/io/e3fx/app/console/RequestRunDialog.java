@@ -50,7 +50,7 @@ final class RequestRunDialog extends RequestDialog {
     /** The most characters that a text area shows without stalling. A response can be as large as 1 MiB. */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
-    /** A valid command. {@code need} is empty for a read. */
+    /** A valid command. {@code need} is the kind of write that the tab must allow; it is empty for a read. */
     private record Ready(Optional<Need> need, boolean hasPassword, boolean runsOnEnter, Runnable send) {}
 
     private final Page page;
@@ -147,7 +147,8 @@ final class RequestRunDialog extends RequestDialog {
         switch (CurlParser.parse(text)) {
             case CurlParser.Result.Invalid(var reason, var what) -> {
                 notes.setText(texts.get("run.wrong." + reason, what));
-                // An argument of etcdctl may be the word "curl".
+                // Try the text as an etcdctl command, even if it looked like curl: an etcdctl argument may be the word
+                // "curl".
                 if (reason == CurlParser.Reason.NOT_CURL
                         || (reason != CurlParser.Reason.TOO_LONG && isKeyCommand(text))) {
                     readEtcdctl(text);

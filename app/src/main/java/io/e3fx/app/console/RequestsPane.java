@@ -35,7 +35,11 @@ final class RequestsPane extends BorderPane {
     private final Controls ui;
     private final Table<LoggedRequest> table;
 
-    /** Creates the pane. {@code run} replays the given request, or prompts for a command if passed empty. */
+    /**
+     * Creates the pane.
+     *
+     * @param run replays the given request, or prompts for a command if its argument is empty
+     */
     RequestsPane(Page page, RequestsViewModel model, Consumer<Optional<RawRequest>> run) {
         this.page = page;
         ui = page.controls("requests");

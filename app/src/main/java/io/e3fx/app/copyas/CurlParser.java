@@ -39,7 +39,7 @@ public final class CurlParser {
         USER,
         /** Certificate and verification options. */
         TLS,
-        /** A header that members do not read. */
+        /** An HTTP header that etcd ignores. */
         HEADER,
         /** Output and timeout options. */
         OUTPUT
@@ -63,7 +63,7 @@ public final class CurlParser {
         NOT_TEXT
     }
 
-    /** The maximum length of a command. It exceeds the largest value that a member accepts. */
+    /** The maximum length of a command. It leaves space for the largest value that a member accepts. */
     static final int MAX_LENGTH = 4 << 20;
 
     /** Matches curl, optionally with a path and preceded by a shell prompt or another program. */
@@ -234,7 +234,8 @@ public final class CurlParser {
     }
 
     /**
-     * Accepts {@code content}, {@code =content} and {@code name=content}. Rejects the at-sign forms, which read a file.
+     * Encodes the argument of {@code --data-urlencode}. Accepts {@code content}, {@code =content} and
+     * {@code name=content}. Rejects the at-sign forms, which read a file.
      */
     private static String urlencoded(String text) throws InvalidCommandException {
         int equals = text.indexOf('=');

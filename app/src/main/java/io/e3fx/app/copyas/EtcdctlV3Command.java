@@ -27,8 +27,8 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     private static final int LAST_BYTE = 0xff;
 
     /**
-     * Stands in for the lease variable until a line is quoted. Data cannot contain it, since control characters are
-     * escaped.
+     * The placeholder for {@code $LEASE}, which is substituted after a line has been quoted for the shell. Keys and
+     * values cannot contain it, since their control characters are escaped.
      */
     private static final String LEASE_MARK = "\u0001";
 

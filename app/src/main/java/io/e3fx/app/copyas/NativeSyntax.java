@@ -21,7 +21,7 @@ public final class NativeSyntax {
                 return powershell(new ArrayList<>(command.words()));
             }
         } catch (ShellWords.UnsupportedSyntaxException _) {
-            // The script has several steps.
+            // The script is not a single command, so return it untranslated.
         }
         return "# Run in a POSIX shell, such as bash\n" + posix;
     }

@@ -115,7 +115,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         if (request.path().equals("/v3/watch")) {
             words.add("--stream");
         }
-        // The last --verify takes precedence.
+        // --verify=no must follow the CA file, because HTTPie uses the last --verify option.
         List<String> files = with(tlsFiles("--verify", "--cert", "--cert-key"), ifUnverified("--verify=no"));
         words.addAll(files);
         List<String> items = new ArrayList<>();
@@ -161,7 +161,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
             return EtcdctlV3Command.of(request)
                     .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
         }
-        // etcdctl v2 has no option to skip certificate verification.
+        // Unlike the v3 command, the v2 command never skips certificate verification, because etcdctl v2 has no such
+        // option.
         return EtcdctlCommand.of(request)
                 .filter(command -> command.stream().noneMatch(word -> word.indexOf(NUL) >= 0))
                 .map(command -> {
@@ -215,7 +216,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     /**
-     * Passes simple values unencoded. A value with a NUL byte is encoded here, because an argument cannot contain one.
+     * Adds the curl arguments for a form field. A simple value needs no URL encoding, and curl encodes most other
+     * values. A value with a NUL byte is encoded here, because an argument cannot contain that byte.
      */
     private static void addData(List<String> words, Map.Entry<String, String> field) {
         String value = field.getValue();
@@ -229,7 +231,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         }
     }
 
-    /** Whether the fields avoid HTTPie's special item syntax: files, other item types and backslash escapes. */
+    /**
+     * Whether the fields can be passed to HTTPie as plain {@code name=value} arguments. They must contain nothing that
+     * HTTPie would read as a file name, another separator or a backslash escape.
+     */
     private static boolean isPlainForHttpie(RawRequest.Body.Form form) {
         return form.parameters().entrySet().stream()
                 .allMatch(field ->

@@ -8,10 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease. A request that
- * needs a new lease holds the negated TTL in seconds in place of the lease ID (see {@code KeyCalls}).
- * Immutable.
+ * Generates the shell commands that must run before a copied v3 request: they prompt for the password, log in, and
+ * grant a new lease. Immutable.
  *
+ * @param request the v3 request; if it needs a new lease, its lease ID is the negated TTL in seconds (see
+ *     {@code KeyCalls})
  * @param user empty for anonymous requests
  */
 public record ShellSteps(RawRequest request, Optional<String> user) {
@@ -22,9 +23,9 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
      * Builds a command for the JSON gateway. Responses are parsed with {@code sed}, which is available everywhere.
      *
      * @param line the command without authentication
-     * @param post a command that posts its input to the URL appended to it and prints the response
+     * @param post a command that posts its standard input and prints the response; this method appends the URL
      * @param url the gateway's base URL
-     * @param header the text that precedes the token
+     * @param header the start of the argument that sets the Authorization header, up to the token
      */
     String gateway(String line, String post, String url, String header) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
@@ -46,7 +47,8 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
     }
 
     /**
-     * Builds an etcdctl command. etcdctl can prompt for the password itself only if it reads no other input.
+     * Builds an etcdctl command. The shell prompts for the password in place of etcdctl if etcdctl's standard input is
+     * in use, or if a lease must be granted first.
      *
      * @param program the etcdctl invocation up to the subcommand
      */

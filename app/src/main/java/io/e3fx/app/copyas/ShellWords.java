@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Splits a command line as a POSIX shell does, without running or expanding anything. Unlike in a shell, an ampersand
- * inside a word is literal, because users often forget to quote URLs. On Windows, so is a backslash in a path.
+ * inside a word is literal, because users often forget to quote URLs. On Windows, a backslash in a path is also
+ * literal.
  */
 public final class ShellWords {
 

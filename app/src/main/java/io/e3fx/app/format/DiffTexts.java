@@ -14,8 +14,8 @@ import java.util.Optional;
 public record DiffTexts(String before, String after) {
 
     /**
-     * Decodes both values. If different values decode to the same text, includes the managed fields, or failing that
-     * shows the raw bytes.
+     * Decodes both values. If the values differ but their texts are equal, adds Kubernetes' {@code managedFields}. If
+     * the texts are still equal, returns hex dumps, except for a masked Secret.
      */
     public static DiffTexts of(Bytes before, Bytes after, Disclosure disclosure) {
         DiffTexts texts = decode(before, after, disclosure);

@@ -5,7 +5,10 @@ import java.util.HexFormat;
 /** Formats bytes as a hex dump: the offset, 16 bytes and their ASCII characters on each line. Stateless. */
 public final class HexDump {
 
-    /** The most bytes to dump. Every 16 bytes take a 75-character line, and nobody reads a longer dump. */
+    /**
+     * The maximum number of bytes to dump. Every 16 bytes take a 75-character line, so a longer dump would be too long
+     * to read.
+     */
     public static final int MAX_BYTES = 256 * 1024;
 
     private static final int BYTES_PER_LINE = 16;

@@ -31,7 +31,10 @@ public sealed interface ValueWarning {
         /** Longer values are not validated, because the check blocks the UI. */
         private static final int MAX_JSON_CHARS = 2_000_000;
 
-        /** A lower limit for the other formats, whose parsers are many times slower than the JSON parser. */
+        /**
+         * The maximum length at which a non-JSON value is still validated. It is smaller than the JSON limit, because
+         * the other parsers are many times slower.
+         */
         private static final int MAX_OTHER_CHARS = 50_000;
 
         private static Optional<Broken> of(String before, String value) {

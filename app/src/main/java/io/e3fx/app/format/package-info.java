@@ -1,4 +1,7 @@
-/** Detects and decodes binary values, measures values, and warns before a damaging save. Free of side effects. */
+/**
+ * Detects and decodes binary values, computes value sizes, and warns before a save that would corrupt a value. Free of
+ * side effects.
+ */
 @NullMarked
 package io.e3fx.app.format;
 

@@ -105,7 +105,7 @@ public interface ClusterControl {
     /** Releases the cluster, and stops its members unless they are set to keep running. */
     void close();
 
-    /** Blocks until another process has stopped all members, or the cluster has been released. */
+    /** Blocks until another process has stopped all members, or the app has released its ownership of the cluster. */
     void awaitDown();
 
     /** Whether no member process is running, regardless of who started it. */

@@ -131,7 +131,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
-    /** Switches back to the default cluster once this cluster is running or stopped and has no failure to show. */
+    /** Switches back to the default cluster if this cluster has finished starting or stopping without a failure. */
     private void leave(Runnable back) {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;

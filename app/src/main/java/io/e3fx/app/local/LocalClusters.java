@@ -67,9 +67,9 @@ public final class LocalClusters implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Creates the list for a cluster home.
+     * Creates the list of the clusters in {@code home}.
      *
-     * @param controls creates the control for the cluster in a folder
+     * @param controls creates the {@code ClusterControl} for a given cluster directory
      */
     public LocalClusters(
             ClusterHome home, Function<Path, ClusterControl> controls, ClusterTexts texts, Background background) {
@@ -114,8 +114,9 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Refreshes the clusters and their states in the background. Does nothing during a change: a stopping cluster stays
-     * locked for a moment after its last member exits, and could not be started or deleted yet.
+     * Refreshes the clusters and their states in the background. Does nothing while a cluster is being changed.
+     * Otherwise a stopping cluster could be listed as stopped while it is still locked and cannot be started or
+     * deleted.
      */
     public void refresh() {
         if (!isRefreshing && !isClosed && pendingChanges == 0) {
@@ -231,7 +232,7 @@ public final class LocalClusters implements AutoCloseable {
                                 .filter(seen -> seen.state().processId().isPresent())
                                 .forEach(seen -> running.add(seen.member()));
             } catch (ClusterException _) {
-                // A corrupt cluster has no known members.
+                // Skip a corrupt cluster, because its members are unknown.
             }
         }
         return running;

@@ -182,7 +182,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         });
     }
 
-    /** Prepares {@link #connection} for a cluster that another process runs. {@code done} receives the error, if any. */
+    /**
+     * Reads the certificates and root password of a cluster that another process runs, for use by {@link #connection}.
+     * {@code done} receives the error, if any.
+     */
     public void readLogin(Consumer<Optional<String>> done) {
         background.run(control::readLogin, done);
     }
@@ -240,8 +243,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * Whether the last check found no running member, regardless of owner. Does not block: each call starts a new
-     * check, so poll it.
+     * Whether the last check found no running member, whichever process owns the cluster. Each call starts a new check
+     * in the background and returns at once, so callers should poll this method.
      */
     @Override
     public boolean isStopped() {
@@ -399,7 +402,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return event instanceof ClusterEvent.Added || event instanceof ClusterEvent.Removed;
     }
 
-    /** Releases the cluster when another process shuts it down, because that process waits for the release. */
+    /**
+     * Gives up ownership of the cluster when another process shuts the cluster down, because that process waits until
+     * the cluster has no owner.
+     */
     private void releaseWhenDown() {
         background.run(
                 () -> {

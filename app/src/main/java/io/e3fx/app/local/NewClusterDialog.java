@@ -50,7 +50,9 @@ public final class NewClusterDialog extends RequestDialog {
     private final Banner laterWrites = new Banner();
     private final Latest checking;
 
-    /** Whether the entered snapshot path has been checked for WAL writes that its database lacks. */
+    /**
+     * Whether the entered snapshot path has been checked for writes that are in the WAL but not yet in the database.
+     */
     private boolean isChecked;
 
     private final ObjectProperty<Integer> members;

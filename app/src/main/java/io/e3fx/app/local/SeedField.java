@@ -43,7 +43,10 @@ final class SeedField extends VBox {
         return keys.isEmpty() && !file.typed().getText().isBlank();
     }
 
-    /** Reads the file. If parts of it would be skipped, lists them instead of proceeding. */
+    /**
+     * Reads the file and then runs {@code proceed}. If parts of the file cannot be imported, shows them to the user
+     * instead of proceeding.
+     */
     void read(Runnable proceed, Consumer<String> showError) {
         Optional<Path> path = file.path();
         if (path.isEmpty()) {
@@ -75,7 +78,7 @@ final class SeedField extends VBox {
         }
     }
 
-    /** Removes and returns the file that was read. The caller must close it. */
+    /** Hands over the keys that were read from the file, and forgets them. The caller must close the result. */
     Optional<SpooledFile> take() {
         Optional<SpooledFile> taken = keys;
         keys = Optional.empty();

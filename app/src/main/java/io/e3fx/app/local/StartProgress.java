@@ -27,7 +27,7 @@ public record StartProgress(List<Step> steps) {
     }
 
     /**
-     * One row of the list.
+     * One step of the startup.
      *
      * @param details extra information, such as the port or the leader's name; may be empty
      */

@@ -16,11 +16,13 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
 
     /** The place of a command in the menu. */
     public enum Place {
-        /** The menu bar positions the command explicitly. The command is available without an open cluster. */
+        /**
+         * The menu bar's own code decides where the command appears. The command is available without an open cluster.
+         */
         WINDOW,
         /**
-         * The menu bar positions the command explicitly. Commands in this and all following places require an open
-         * cluster.
+         * The menu bar's own code decides where the command appears. The command requires an open cluster, as do
+         * commands with any of the constants below.
          */
         PAGE,
         /** Next to the commands that open the pages of the navigation rail. */

@@ -25,7 +25,10 @@ import javafx.beans.value.ObservableValue;
  * the {@link Safeguard} all consult this class. Confined to the FX thread.
  */
 public final class Availability {
-    /** How long an outage must last before it disables operations, so that an election or a reconnect does not. */
+    /**
+     * How long an outage must last before operations are disabled. The delay keeps them enabled during an election or a
+     * reconnect.
+     */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     /** A condition that blocks some operations. If several apply, the first in this order is reported. */
@@ -60,7 +63,7 @@ public final class Availability {
         /** A change of keys or leases that can succeed even if the store is full. */
         DELETE,
         PUT,
-        /** A put that is also possible during time travel. */
+        /** A put that is allowed even while a past revision is shown. */
         RESTORE;
 
         private boolean isBlockedBy(Obstacle obstacle) {
@@ -121,7 +124,7 @@ public final class Availability {
                 now -> now.stream().filter(need::isBlockedBy).findFirst().map(first -> texts.get(first.text)));
     }
 
-    /** Like {@link #denial(Need)}, but also denies the operation if the user may not write any of the given keys. */
+    /** Like {@link #denial(Need)}, but also denies the operation if the user may write none of the given keys. */
     public ObservableValue<Optional<String>> denial(Need need, List<TreePath> keys) {
         Optional<String> forbidden = keys.isEmpty() || keys.stream().anyMatch(permissions::permits)
                 ? Optional.empty()
@@ -141,7 +144,10 @@ public final class Availability {
         return obstacles.get().contains(Obstacle.NOSPACE);
     }
 
-    /** Ignores the alarms until the next poll, for a page that did not poll while it was hidden. */
+    /**
+     * Ignores the known alarms until the next poll. A hidden page does not poll, so its alarms may be stale when it is
+     * shown again.
+     */
     public void forgetAlarms() {
         areAlarmsStale = true;
         update();
@@ -172,8 +178,8 @@ public final class Availability {
     }
 
     /**
-     * Whether the last poll found no quorum. An unknown member list counts only after a transient failure, because a
-     * proxy may not forward that request at all.
+     * Whether the last poll found no quorum. If the member list could not be read, only a transient failure counts as a
+     * lost quorum. A permanent failure may just mean that a proxy does not forward member list requests.
      */
     private boolean membersLackQuorum() {
         ObservedCluster seen = members.getValue();
@@ -183,8 +189,8 @@ public final class Availability {
     }
 
     /**
-     * Whether a connected member reports the alarm; an isolated member may still report a disarmed alarm. Always false
-     * for v2, whose keys are not affected by alarms.
+     * Whether a connected member reports the alarm. Isolated members are ignored, because they may still report an
+     * alarm that has been disarmed. Always false for v2, whose keys are not affected by alarms.
      */
     private boolean hasAlarm(Alarm.Kind kind) {
         return !areAlarmsStale

@@ -116,7 +116,7 @@ public final class CommandTable {
         return control;
     }
 
-    /** The first reason given to {@link #denyWhen} that applies. */
+    /** Returns why the command is denied: the first {@link #denyWhen} reason that currently applies. */
     public ObservableValue<Optional<String>> denialProperty(AppCommand command) {
         return entry(command).denial;
     }

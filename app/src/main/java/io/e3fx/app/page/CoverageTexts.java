@@ -8,7 +8,7 @@ public final class CoverageTexts {
 
     private CoverageTexts() {}
 
-    /** What may be missing from the result; empty if the whole history was read. */
+    /** Returns a message that says what the history search may have missed; empty if the whole history was read. */
     public static String message(Coverage coverage, Texts texts) {
         String first = Texts.number(coverage.firstRevision());
         return texts.join(
@@ -17,7 +17,10 @@ public final class CoverageTexts {
                 coverage.isConfirmed() ? "" : texts.get("past.unconfirmed"));
     }
 
-    /** The label of the button that extends the search. */
+    /**
+     * Returns the label of the button that searches older history, or that repeats the search if there is no older
+     * history.
+     */
     public static String action(Coverage coverage, Texts texts) {
         return texts.get(coverage.hasOlder() ? "past.further" : "past.again");
     }

@@ -154,7 +154,8 @@ public final class Drawer extends BorderPane {
                 // The pane was opened before the page had a size.
                 wantedHeight = (1 - divider) * height;
             }
-            // Lay out first, because the first pass spreads the change over both areas.
+            // Run a layout pass before setting the divider, because the first pass after a resize moves the divider to
+            // resize both areas.
             split.layout();
             split.setDividerPositions(1 - wantedHeight / height);
         }
@@ -171,9 +172,9 @@ public final class Drawer extends BorderPane {
     private void show(Pane pane) {
         if (open.isEmpty()) {
             split.getItems().add(shown);
-            // Lay out the empty pane first, because that pass applies the pane's minimum height and moves the divider.
-            // Skip this while the drawer has no size, because the pass would then push the main area's dividers to
-            // their limits.
+            // Run a layout pass before setting the divider, because the first pass moves the divider to fit the new
+            // pane's minimum height. Skip the pass while the drawer has no size, because it would push the main area's
+            // dividers to their limits.
             split.applyCss();
             if (split.getHeight() > 0) {
                 split.layout();

@@ -26,7 +26,7 @@ public final class MarkedKeys {
         return paths.getReadOnlyProperty();
     }
 
-    /** Restores the marks of an earlier run, and notifies the listener of each later change. */
+    /** Restores the marks saved by an earlier run of the app, and notifies the listener of each later change. */
     public void open(List<TreePath> before, Consumer<? super List<TreePath>> listener) {
         remember = listener;
         List<TreePath> early = paths.get();

@@ -51,7 +51,7 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
         return empty;
     }
 
-    /** Says what failed, why, and what to do. */
+    /** Returns a message that tells the user what failed, why, and what to do. */
     public String describe(EtcdException failure) {
         return context.failureMessages().apply(failure);
     }

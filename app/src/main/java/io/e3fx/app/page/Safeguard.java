@@ -55,7 +55,7 @@ public final class Safeguard {
         chips = createChips();
     }
 
-    /** Adds the actions of the chips as commands. */
+    /** Registers the commands that allow changes and protect Kubernetes keys. The chips offer the same actions. */
     public void register(CommandTable commands) {
         commands.on(AppCommand.ALLOW_CHANGES, this::allow)
                 .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
@@ -63,7 +63,10 @@ public final class Safeguard {
         commands.offerWhen(AppCommand.PROTECT_KEYS, isGuardIn(KubernetesGuard.State.LIFTED));
     }
 
-    /** The chips for the member strip. Each opens a popover that explains it. */
+    /**
+     * Returns the chips (small badges) that mark the cluster as read-only or production, for example. Each chip opens a
+     * popover with an explanation.
+     */
     public HBox chips() {
         return chips;
     }

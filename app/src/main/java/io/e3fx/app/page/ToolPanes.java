@@ -32,7 +32,7 @@ public final class ToolPanes extends BorderPane {
     /** The ID of the page with the key tree and the drawer. */
     public static final String KEYS = "keys";
 
-    /** The ID of the page with the sections. */
+    /** The ID of the Cluster page. */
     public static final String CLUSTER = "cluster";
 
     private final BorderPane head = new BorderPane();
@@ -139,7 +139,8 @@ public final class ToolPanes extends BorderPane {
     public void showKeys() {
         if (!showsKeys()) {
             pages.show(KEYS);
-            // A split pane attaches its content only after CSS has created its skin.
+            // Apply CSS now, so that the page's content can take the focus. A split pane attaches its content only
+            // after CSS has created its skin.
             applyCss();
             if (getHeight() > 0) {
                 layout();
@@ -171,7 +172,7 @@ public final class ToolPanes extends BorderPane {
         return List.copyOf(places);
     }
 
-    /** Opens the link. Does nothing if this cluster lacks the feature. */
+    /** Opens the link. Does nothing if this cluster has no feature that handles the link. */
     public void follow(Link link) {
         links.getOrDefault(link.getClass(), _ -> {}).accept(link);
     }

@@ -53,7 +53,10 @@ public final class ClusterAccounts {
         }
     }
 
-    /** Reads which keys the user may write, assuming all keys if the request fails. Do not use for polling. */
+    /**
+     * Reads which keys the user may write, assuming all keys if the request fails. Do not use this for polling, because
+     * it is sent as a user-initiated request.
+     */
     public WritableKeys writableKeys() throws InterruptedException {
         try {
             return actions.writableKeys();

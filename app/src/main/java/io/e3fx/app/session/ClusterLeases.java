@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 /** The leases of a cluster. Methods block and are cancelled by interruption. Thread-safe. */
 public final class ClusterLeases {
 
-    /** The list is limited because each lease requires a separate request. */
+    /** The maximum number of leases to list. There is a limit because each lease requires a separate request. */
     static final int MAX_LISTED = 1000;
 
     private static final int MAX_CONCURRENT_READS = 16;
@@ -142,7 +142,10 @@ public final class ClusterLeases {
         }
     }
 
-    /** Adds the TTLs that a read at an earlier revision omits. A key whose lease no longer exists loses the lease. */
+    /**
+     * Adds the current TTLs to keys that were read at an earlier revision, because such a read omits them. A key whose
+     * lease no longer exists is returned without a lease.
+     */
     public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
         Map<Long, Duration> ttls = new HashMap<>();
         for (long id : past.keys().stream()

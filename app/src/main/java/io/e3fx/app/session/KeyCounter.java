@@ -39,7 +39,7 @@ public final class KeyCounter {
     }
 
     /**
-     * Sends any requests that are due.
+     * Probes for changes and recounts the keys, if either is due.
      *
      * @return the count; empty until the first count succeeds
      */
@@ -52,8 +52,8 @@ public final class KeyCounter {
                 recount();
             }
         } catch (UnexpectedReplyException e) {
-            // If an earlier count succeeded, the API is enabled and this may be a transient proxy error, so keep that
-            // count.
+            // Keep the previous count, if there is one. It proves that the API is enabled, so this failure may be a
+            // transient proxy error.
             return Optional.of(count.orElseThrow(() -> e).outdated());
         } catch (RuntimeException defect) {
             var _ = Polling.report(defect);

@@ -95,7 +95,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Measures what fills the database of a cluster. */
+    /** Returns the scan that measures what takes up space in the cluster's database. */
     default Optional<ClusterScan> usageScan() {
         return Optional.empty();
     }

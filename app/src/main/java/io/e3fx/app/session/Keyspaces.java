@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
- * counts the keys of the one that is not open. Only the displayed session polls the members, and it shares the results
- * with the other session. Thread-safe.
+ * counts the keys of the keyspace that is not open. Only the displayed session polls the members, and it shares the
+ * results with the other session. Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
 
@@ -56,8 +56,8 @@ public final class Keyspaces implements AutoCloseable {
     }
 
     /**
-     * Returns an opener for the connection's keyspace, whose session replaces any earlier one. The caller closes the
-     * sessions.
+     * Returns an opener for the connection's keyspace. Each session that it opens replaces the previous session of the
+     * same API. The caller must close the sessions.
      */
     public KeyspaceSession.Opener opener(ConnectionSettings access) {
         return (feed, members, requests) -> {
@@ -73,7 +73,10 @@ public final class Keyspaces implements AutoCloseable {
         opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));
     }
 
-    /** Pauses recounts while the tab is hidden. The first count still runs, because it detects the API. */
+    /**
+     * Pauses recounts while the tab is hidden. The first count still runs, because it detects whether the cluster
+     * serves the API.
+     */
     public void setHidden(boolean isNowHidden) {
         isHidden = isNowHidden;
     }
@@ -92,7 +95,7 @@ public final class Keyspaces implements AutoCloseable {
     private synchronized void add(ApiVersion api, Opened keyspace) {
         keyspace.session.setPolling(api == shown);
         if (opened.put(api, keyspace) != null) {
-            // The new session may have different credentials.
+            // Stop the counters of the replaced session, because the new session may have different credentials.
             stopCounting();
         }
     }
@@ -127,7 +130,7 @@ public final class Keyspaces implements AutoCloseable {
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
-            // Connect and log in first, so that this time is not measured as part of a count.
+            // Connect and log in first, so that neither adds to the measured duration of the first count.
             var _ = client.newestIndex(access.start().range());
             update(api, counter);
             while (!opened.containsKey(api)) {
@@ -145,7 +148,8 @@ public final class Keyspaces implements AutoCloseable {
                 change(all -> all.without(api));
             }
         } catch (EtcdException _) {
-            // Only a 404 proves that the API is disabled. This could be a gRPC-only port or an outage.
+            // Only a 404 proves that the API is disabled. Any other failure may be due to a gRPC-only port or an
+            // outage.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -185,7 +189,7 @@ public final class Keyspaces implements AutoCloseable {
         }
     }
 
-    /** A session, and what its watch has reported. */
+    /** The session of an open keyspace, and whether its watch is live. */
     private final class Opened {
 
         private final Session session;
@@ -218,7 +222,7 @@ public final class Keyspaces implements AutoCloseable {
                 case WatchUpdate.Stale stale -> {
                     isLive = false;
                     if (stale.failure() instanceof RejectedException) {
-                        // The other API has separate users, and may accept these credentials.
+                        // Try the other API (v2 or v3). It has separate users, and may accept these credentials.
                         report(api, Optional.empty());
                         startCounting(api.other(), this);
                     }
@@ -227,8 +231,8 @@ public final class Keyspaces implements AutoCloseable {
         }
 
         /**
-         * Shares the member states with the other API's session, but only while this session is live: a rejected
-         * session sees all members as down.
+         * Shares the member states with the other API's session, but only while this session's watch is live. A session
+         * that the cluster rejects would wrongly report all members as down.
          */
         private void share(Map<Endpoint, ObservedState> observedStates) {
             Opened other = opened.get(session.access().api().other());

@@ -21,7 +21,8 @@ import java.util.concurrent.Executor;
 final class MemberProbes implements ClusterMaintenance.Quotas {
 
     /**
-     * The metrics window: one minute, plus 8 s because each scrape waits for the next member poll.
+     * The period that the metrics cover: one minute, plus 8 s of slack because each scrape is delayed until the next
+     * member poll.
      */
     private static final Duration WINDOW = Duration.ofSeconds(68);
 

@@ -186,7 +186,10 @@ public final class Session implements KeyspaceSession, RawRequests {
         poll.setPaused(!isPolling);
     }
 
-    /** Requires the same cluster ID and a shared endpoint, because clusters started with default flags share an ID. */
+    /**
+     * Whether both sessions have the same cluster ID and an endpoint in common. The ID is not enough, because clusters
+     * started with default flags share an ID.
+     */
     @Override
     public boolean hasSameKeys(KeyspaceSession other) {
         return other instanceof Session session
@@ -250,8 +253,8 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     /**
-     * Returns the client's keys. They restart the watch if a listing of the start directory, which every refresh makes,
-     * shows that the user's permissions have changed.
+     * Returns the client's key access, set up to restart the watch when the user's permissions change. A change is
+     * detected by listing the start directory, which every refresh does.
      */
     private KeyAccess keysOf(V3Client reader) {
         return reader.keys().startingAt(access.start(), watch::restart);

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * The keys of a snapshot file, read-only. It has no members, watch or threads, and no cluster ID, so nothing is stored
- * for it. Thread-safe.
+ * A read-only session on a snapshot file. It has no members, watch or threads. It has no cluster ID either, so the app
+ * saves no per-cluster state for it. Thread-safe.
  */
 public final class SnapshotSession implements KeyspaceSession {
 

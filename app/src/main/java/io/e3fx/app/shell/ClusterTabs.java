@@ -189,8 +189,8 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /**
-     * Selects the tab with this title, whose cluster may have moved to other endpoints. Replaces its pages if they are
-     * disconnected and refer to the old endpoints or an earlier cluster.
+     * Selects the tab with this title. If the tab is disconnected, and its cluster has since moved to other endpoints
+     * or been replaced, the tab gets new pages.
      *
      * @return false if there is no such tab
      */

@@ -150,7 +150,7 @@ final class CommandPalette extends VBox {
         }
     }
 
-    /** One command: its title, its menu, its shortcut. */
+    /** A list cell that shows a command's title, menu and shortcut. */
     private final class Line extends ListCell<PaletteEntry> {
         private final Label title = Nodes.label("", "palette-title");
         private final Label menu = Nodes.label("", "remark");

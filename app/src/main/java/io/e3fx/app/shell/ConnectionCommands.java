@@ -202,7 +202,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 : connection;
     }
 
-    /** Connects and finds the API to show. Returns what to do next on the FX thread. */
+    /** Connects and detects whether to use v2 or v3. Returns the action to run next on the FX thread. */
     private Runnable search(Connection connection) throws InterruptedException {
         Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
         try {

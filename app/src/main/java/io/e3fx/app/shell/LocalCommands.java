@@ -27,10 +27,10 @@ final class LocalCommands implements LocalClustersView.Actions {
         /** Shows the cluster's startup progress on the welcome page, unless the cluster's tab is selected. */
         void showStart(LocalViewModel cluster);
 
-        /** Shows a cluster in the tab of this title. */
+        /** Shows a cluster in the tab with this title. */
         void show(String title, ConnectionSettings connection, MemberActions actions);
 
-        /** Closes the tab of this title, if there is one. */
+        /** Closes the tab with this title, if there is one. */
         void close(String title);
     }
 

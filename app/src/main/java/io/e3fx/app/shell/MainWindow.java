@@ -396,7 +396,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }
     }
 
-    /** Opens a local cluster's tab while its members start, and connects or closes it when the start ends. */
+    /**
+     * Opens a local cluster's tab while its members start. Afterwards, connects the tab if the start succeeded, or else
+     * closes it.
+     */
     private final class LocalTabs implements LocalCommands.Place {
 
         @Override
@@ -419,7 +422,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 focusPage();
             } else if (actions.isStarting()) {
                 open.accept(ApiVersion.V3);
-                // Focus the tab bar. The page is disabled, so the focus could otherwise move to Cancel.
+                // Focus the tab bar. The page is disabled while the cluster starts, so the focus could otherwise land
+                // on the Cancel button.
                 tabs.pane().requestFocus();
             } else {
                 searchApi(access, open);

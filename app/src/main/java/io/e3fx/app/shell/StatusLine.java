@@ -24,7 +24,10 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 
-/** The status bar: the connection state, then the tab's banner if it has one, or else the member being read from. */
+/**
+ * The status bar. It shows the connection state, followed by the tab's banner. If there is no banner, it shows the
+ * member that the tab reads from.
+ */
 final class StatusLine {
 
     private final PageContext context;

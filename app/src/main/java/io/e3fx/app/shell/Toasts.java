@@ -17,7 +17,7 @@ final class Toasts extends VBox {
     private static final Duration SHORT = Duration.ofSeconds(3);
     private static final Duration LONG = Duration.ofSeconds(12);
 
-    /** A toast with a button stays long enough to read it, decide, and click. */
+    /** How long a toast with a button is shown: long enough for the user to read it, decide, and click. */
     private static final Duration OFFERED = Duration.ofSeconds(10);
 
     private static final int MAX_TOASTS = 3;

@@ -102,7 +102,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         cards.getChildren().setAll(localCard, connectCard());
         cards.getStyleClass().add("choice-cards");
         cards.setAlignment(Pos.TOP_CENTER);
-        // An error message makes a card taller; the page should then scroll.
+        // Never shrink the cards, so that the page scrolls when an error message makes a card taller.
         cards.setMinHeight(USE_PREF_SIZE);
         Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
         promise.setWrapText(true);
@@ -134,9 +134,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /** Moves the known clusters, if any, to the top. Does nothing during a start, so that Cancel does not move. */
+    /**
+     * Moves the list of known clusters, if there are any, to the top of the page. The list stays in place while the
+     * default cluster is starting, so that the Cancel button does not move.
+     */
     private void arrange() {
-        // Hide the example commands if the default cluster needs TLS or a password, which they do not pass.
+        // The example commands have no TLS or login options, so hide them if the default cluster needs either.
         Nodes.show(
                 firstSteps,
                 clusters.knownProperty().get().stream()
@@ -216,7 +219,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         return Nodes.row("hero", mark, words);
     }
 
-    /** Shows example commands for a member's current or planned address. */
+    /**
+     * Shows example commands that use the given address of the default local cluster, which need not be running yet.
+     */
     private void showFirstSteps(Endpoint address, Consumer<String> copy) {
         firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {

@@ -46,7 +46,8 @@ final class CommandAttempt implements Attempt {
 
     @Override
     public TunnelFailure run() throws InterruptedException {
-        // Wait for the ports: after the user has edited the command, the old process may hold them for LINGER.
+        // Wait for the ports to become free. If the user has just edited the tunnel command, the previous command's
+        // process may hold them for up to ProcessTunnel.LINGER.
         long deadlineNanos =
                 System.nanoTime() + ProcessTunnel.LINGER.plusSeconds(1).toNanos();
         while (!claim()) {
@@ -80,7 +81,8 @@ final class CommandAttempt implements Attempt {
         boolean hasOutput = true;
         while (isReady || System.nanoTime() - deadlineNanos < 0) {
             boolean hasExited = !process.isAlive();
-            // After the exit, wait for the last lines, but not for a background child that keeps the pipe open.
+            // Once the process has exited, wait longer for its last output lines. The wait is still bounded, because a
+            // background child process may keep the pipe open.
             Optional<String> line = process.output()
                     .poll(hasExited && hasOutput ? 10 * POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
             hasOutput &= line == null || line.isPresent();

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessTunnel implements Tunnel {
 
     /**
-     * How long the process keeps running after the last hold is released, so that a new tab can reuse the connection check's
-     * login.
+     * How long the process keeps running after the last hold is released. A tab that opens right after the connection
+     * check can thus reuse the tunnel without a second login.
      */
     static final Duration LINGER = Duration.ofSeconds(3);
 
@@ -102,7 +102,11 @@ public final class ProcessTunnel implements Tunnel {
         }
     }
 
-    /** Retries a held tunnel, and waits until it is up or has failed. */
+    /**
+     * Calls {@code retry}, and waits until the tunnel is up or has failed. The caller must have acquired a hold.
+     *
+     * @return the failure, or empty if the tunnel is up
+     */
     public synchronized Optional<TunnelFailure> open() throws InterruptedException {
         retry();
         await(() -> !(state instanceof State.Connecting), UNTIL_RETRY);

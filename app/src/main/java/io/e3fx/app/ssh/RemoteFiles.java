@@ -23,8 +23,8 @@ public record RemoteFiles(List<String> paths, boolean usesSudo) {
     private static final int MAX_BYTES = 1024 * 1024;
 
     /**
-     * One transfer of the files. Each data line has a random prefix, because login scripts and sudo write to the same
-     * stream.
+     * One transfer of the files. Each data line has a random prefix, which distinguishes it from what login scripts and
+     * sudo write to the same stream.
      */
     final class Transfer {
         private final String mark = "file-" + UUID.randomUUID() + ":";

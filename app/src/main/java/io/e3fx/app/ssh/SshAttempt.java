@@ -37,14 +37,16 @@ final class SshAttempt implements Attempt {
             "ForkAfterAuthentication=no",
             // ClearAllForwardings=yes would also remove our -D forwarding.
             "ClearAllForwardings=no",
-            // The port of a LocalForward in the user's configuration may already be in use by another ssh session.
+            // Keep running if a LocalForward from the user's configuration fails: another ssh session may be using its
+            // port.
             "ExitOnForwardFailure=no",
             // A timeout would close an idle watch.
             "ChannelTimeout=none",
             "RemoteCommand=none",
             "RequestTTY=no",
             "Tunnel=no",
-            // The command that prints remote files needs an open standard input, and no access to this machine.
+            // The remote command that prints files needs an open standard input. It does not need the SSH agent or X11,
+            // so do not forward them.
             "StdinNull=no",
             "ForwardAgent=no",
             "ForwardX11=no",
@@ -63,8 +65,9 @@ final class SshAttempt implements Attempt {
     private boolean isReady;
 
     /**
-     * Whether the user's {@code AddressFamily inet6} prevented ssh from listening on 127.0.0.1. The option is
-     * overridden only in that case, because other users need {@code AddressFamily inet} to reach their hosts.
+     * Whether the user's {@code AddressFamily inet6} prevented ssh from listening on 127.0.0.1. If so, ssh is run again
+     * with {@code AddressFamily=any}. Always passing that option would break hosts that need
+     * {@code AddressFamily inet}.
      */
     private boolean needsIpv4;
 
@@ -132,7 +135,8 @@ final class SshAttempt implements Attempt {
             options.add("SessionType=default");
         } else {
             command.add("-N");
-            // ssh runs the LocalCommand after the login, once the forwarded port is open.
+            // Make ssh print a line when the tunnel is ready: it runs the LocalCommand after the login, once the
+            // forwarded port is open.
             options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
         }
         if (needsIpv4) {

@@ -16,7 +16,10 @@ public record SshPrompt(SshHost host, String text) {
     /** Shows prompts to the user. */
     public interface Handler {
 
-        /** Blocks until the user replies; absent if cancelled. Interruption withdraws the prompt. */
+        /**
+         * Shows the prompt and waits for the user's reply; returns empty if the user cancels. Interrupting the thread
+         * closes the prompt.
+         */
         Optional<String> ask(SshPrompt prompt) throws InterruptedException;
     }
 

@@ -62,7 +62,7 @@ public record TunnelFailure(Route route, Kind kind, String details) {
         return (texts.apply("ssh.failure." + kind, new Object[] {route.name()}) + " " + details).strip();
     }
 
-    /** Whether to reconnect automatically. Repeating a rejected login could lock the account. */
+    /** Whether to reconnect automatically. A rejected login is not retried, because that could lock the account. */
     boolean isTransient() {
         return Set.of(Kind.TIMED_OUT, Kind.DISCONNECTED, Kind.PORT_IN_USE, Kind.NOT_LISTENING, Kind.EXITED)
                 .contains(kind);

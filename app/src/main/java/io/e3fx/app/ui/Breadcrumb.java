@@ -19,7 +19,10 @@ public final class Breadcrumb extends BreadCrumbBar<TreePath> {
     private static final double ROOT_WIDTH = 24;
 
     private List<TreePath> parts = List.of();
-    /** The number of omitted directories after the root. The first link replaces them and opens the deepest one. */
+    /**
+     * The number of directories after the root that are omitted for lack of space. The root's link stands in for them,
+     * and opens the deepest omitted directory.
+     */
     private int omitted;
 
     /** An empty bar that passes the full path of an activated link to {@code open}. */
@@ -58,7 +61,10 @@ public final class Breadcrumb extends BreadCrumbBar<TreePath> {
                 .sum();
     }
 
-    /** Omits leading directories and shortens long names until the path fits. ControlsFX's skin would overflow. */
+    /**
+     * Omits leading directories and shortens long names until the path fits, because ControlsFX's skin lets a long path
+     * overflow.
+     */
     @Override
     protected void layoutChildren() {
         List<Node> links = getChildren();

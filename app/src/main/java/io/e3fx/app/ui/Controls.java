@@ -74,7 +74,7 @@ public record Controls(Texts texts, String feature) {
         return id(name, Nodes.iconButton(icon, text(name), action, Styles.SMALL));
     }
 
-    /** Names an input and puts its label above it. */
+    /** Puts a label above the input. {@code name} determines the label's text and the input's ID. */
     public VBox field(String name, Control input, String... styleClasses) {
         return RequestDialog.field(text(name), named(name, input, styleClasses));
     }

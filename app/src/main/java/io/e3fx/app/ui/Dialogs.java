@@ -54,7 +54,7 @@ public final class Dialogs {
     public static void show(Window owner, Icon icon, String title, Node... content) {
         Dialog<ButtonType> dialog = create(owner, title, head(icon, title), Nodes.column("dialog-body", content));
         dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
-        // A button with a uniform size would not grow with the zoom.
+        // Disable uniform sizing, which would keep the button from growing when the user zooms in.
         ButtonBar.setButtonUniformSize(dialog.getDialogPane().lookupButton(ButtonType.CLOSE), false);
         dialog.show();
     }

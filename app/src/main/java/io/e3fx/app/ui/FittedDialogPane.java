@@ -54,7 +54,10 @@ final class FittedDialogPane extends DialogPane {
         }
     }
 
-    /** Estimates the frame's height. JavaFX reports only the title bar reliably, so the bottom border is rounded up. */
+    /**
+     * Estimates the height of the window decorations. JavaFX reports only the title bar's height reliably, so an upper
+     * bound is used for the bottom border.
+     */
     private double frameHeight() {
         return getScene().getY() > 0 ? getScene().getY() + MAX_BORDER_PIXELS : 0;
     }

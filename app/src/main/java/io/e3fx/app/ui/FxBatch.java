@@ -12,13 +12,18 @@ import java.util.function.Consumer;
  */
 public final class FxBatch<T> {
 
-    /** Enough for 1,000 items per second during a ten-second UI freeze, which is about as long as a user would wait. */
+    /**
+     * The number of undelivered items at which {@code add} blocks. It allows for 1,000 items per second during a
+     * ten-second UI freeze, which is about as long as a user would wait.
+     */
     static final int MAX_PENDING = 10_000;
 
     /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
     private static final Duration THROTTLE_INTERVAL = Duration.ofMillis(100);
 
-    /** A backlog is spread over several pulses, in batches that take the reader about this long. */
+    /**
+     * The target time for the reader to process one batch. A larger backlog is split into batches over several pulses.
+     */
     private static final Duration BATCH_TIME = Duration.ofMillis(25);
 
     private static final int MIN_BATCH_SIZE = 200;
@@ -50,7 +55,10 @@ public final class FxBatch<T> {
         return new FxBatch<>(mailbox, THROTTLE_INTERVAL, reader);
     }
 
-    /** Adds an item, blocking while the batch is full. Drops the item if the thread is interrupted while waiting. */
+    /**
+     * Adds an item, blocking while {@code MAX_PENDING} items await delivery. Drops the item if the thread is
+     * interrupted while waiting.
+     */
     public void add(T item) {
         long waitNanos;
         synchronized (this) {

@@ -22,7 +22,7 @@ public final class FxMailbox {
     private boolean scheduled;
 
     /**
-     * Creates a mailbox with an injected pulse.
+     * Creates a mailbox that delivers through {@code nextPulse} instead of JavaFX's pulse.
      *
      * @param nextPulse receives a delivery task when actions are pending; must run it once, on the consuming thread
      */

@@ -199,7 +199,7 @@ public abstract class LineFlow<C extends Region> extends Region {
             getChildren().add(cells.size() - 1, cell);
             cell.applyCss();
         }
-        // The same line keeps its cell while the list is scrolled.
+        // Assign cells by index modulo the cell count, so that a line keeps its cell while the list is scrolled.
         for (int index = first; index < first + cells.size(); index++) {
             C cell = cells.get(index % cells.size());
             boolean isShown = index < lineCount() && index < first + count;
@@ -229,7 +229,10 @@ public abstract class LineFlow<C extends Region> extends Region {
         return getClassCssMetaData();
     }
 
-    /** Keeps the same line at the top. The height is rounded to whole pixels to keep text sharp. */
+    /**
+     * Applies a new line height from CSS, keeping the same line at the top. The height is rounded to whole pixels to
+     * keep text sharp.
+     */
     private void changeHeight() {
         double next = Math.max(1, Math.rint(styledHeight.getValue().doubleValue()));
         top = top / lineHeight * next;

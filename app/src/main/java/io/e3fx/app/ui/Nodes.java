@@ -70,7 +70,7 @@ public final class Nodes {
         button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         button.getStyleClass().addAll("button-icon", "flat");
         button.setAccessibleText(name);
-        // Created lazily: a page has dozens of tooltips, each with its own scene.
+        // Create the tooltip lazily, because a page has dozens of tooltips and each has its own scene.
         button.setOnMouseEntered(_ -> {
             if (button.getTooltip() == null) {
                 button.setTooltip(new Tooltip(name));

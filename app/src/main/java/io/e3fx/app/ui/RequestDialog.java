@@ -36,7 +36,10 @@ public abstract class RequestDialog {
     private final Node cancel;
     private boolean isDestructive;
 
-    /** A dialog with the texts {@code NAME.title} and {@code NAME.action}, and {@code NAME.close} or Cancel. */
+    /**
+     * Creates a dialog whose texts have the resource keys {@code name + ".title"}, {@code name + ".action"} and
+     * {@code name + ".close"}. If the last is missing, the closing button is labelled Cancel.
+     */
     protected RequestDialog(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
         this(
                 owner,
@@ -63,7 +66,7 @@ public abstract class RequestDialog {
         action.setId("dialog-action");
         cancel.setId("dialog-cancel");
         action.getStyleClass().add(Styles.ACCENT);
-        // A button with a uniform size would not grow when its text gets longer.
+        // Exempt the button from uniform sizing, so that it grows when its text gets longer.
         ButtonBar.setButtonUniformSize(action, false);
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER
@@ -119,7 +122,8 @@ public abstract class RequestDialog {
     }
 
     public final void show() {
-        // JavaFX centres a dialog using its preferred width, and a paragraph's preferred width is its unwrapped length.
+        // Cap the preferred width, because JavaFX centres the dialog by it. A long paragraph prefers its unwrapped
+        // width, which would put the dialog off centre.
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
         if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
@@ -134,12 +138,12 @@ public abstract class RequestDialog {
         return action;
     }
 
-    /** The Cancel button, which gets the focus when a single key press must not destroy data. */
+    /** Returns the Cancel button. A destructive dialog focuses it, so that a stray key press cannot destroy data. */
     protected final Node cancelButton() {
         return cancel;
     }
 
-    /** Runs the action when the dialog closes for any reason. */
+    /** Runs the given callback when the dialog closes for any reason. */
     public final void onClosed(Runnable action) {
         scope.add(action::run);
     }

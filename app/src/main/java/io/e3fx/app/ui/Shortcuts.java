@@ -43,12 +43,12 @@ public final class Shortcuts {
 
     private static String forMac(String keys) {
         return switch (keys) {
-            // Command+H hides the window.
+            // macOS reserves Command+H for hiding the window.
             case "Shortcut+H" -> "Shortcut+Alt+F";
-            // Option+arrow moves the cursor by words.
+            // macOS reserves Option+arrow for moving the cursor by words.
             case "Alt+Left" -> "Shortcut+Open Bracket";
             case "Alt+Right" -> "Shortcut+Close Bracket";
-            // Command+Option+Z is Revert.
+            // The default mapping, Command+Option+Z, is already taken by Revert.
             case "Alt+Z" -> "Shortcut+Alt+L";
             default -> keys.contains("Alt+") && !keys.contains("Shortcut+") ? "Shortcut+" + keys : keys;
         };

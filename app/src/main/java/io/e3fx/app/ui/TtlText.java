@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Parses a TTL entered by the user. Stateless. */
 public final class TtlText {
 
-    /** About 31 years; anything longer amounts to no expiry. */
+    /** The longest TTL accepted, about 31 years. A longer TTL would be equivalent to no expiry. */
     private static final long MAX_SECONDS = 999_999_999;
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(?!\\d)\\s*(s|min|m|h|d)?\\s*");

@@ -86,7 +86,10 @@ class AwkwardClustersTest {
         }
     }
 
-    /** Finds only the {@link Job} implementations that are classes, not lambdas. */
+    /**
+     * Checks that every class that implements {@link Job} appears in {@code FEATURES}. Jobs written as lambdas are not
+     * detected.
+     */
     @Test
     void featureTableCoversEveryJob() throws Exception {
         List<String> jobs = new ArrayList<>();

@@ -138,7 +138,10 @@ final class Cell implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs a feature that changes no key or lease, and needs only a quorum. */
+    /**
+     * Runs a read-only feature and asserts that no key or lease changes. The feature must succeed if the cluster keeps
+     * its quorum.
+     */
     void read(Step feature) {
         check(fixture.keepsQuorum(), feature, _ -> {});
     }

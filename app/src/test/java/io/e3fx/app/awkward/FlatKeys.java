@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The oracle's view of keys, without directories. Names and values are Latin-1 strings, which have one character per byte. */
+/**
+ * The model from which the tests compute the expected keys; it has no directories. Names and values are Latin-1
+ * strings, which have one character per byte.
+ */
 final class FlatKeys {
 
-    /** Stands for any lease that the feature has granted. */
+    /** A placeholder for the ID of any lease that the feature under test has granted. */
     static final long NEW_LEASE = -1;
 
     record Entry(String value, long lease) {}

@@ -42,8 +42,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The read features of {@link AwkwardClustersTest}. Each must return exactly the current readable keys, or report what
- * it could not read.
+ * The read-only features that {@link AwkwardClustersTest} exercises. Each must return exactly the current readable
+ * keys, or report what it could not read.
  */
 final class ReadFeatures {
 

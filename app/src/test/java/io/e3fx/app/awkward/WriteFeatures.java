@@ -61,8 +61,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The write features of {@link AwkwardClustersTest}. Each defines an expected change and a preview. The preview returns
- * the step that the user confirms.
+ * The features that write keys, as {@link AwkwardClustersTest} runs them. Each method supplies the expected change and
+ * a preview. Running the preview returns the step to execute once the user confirms.
  */
 final class WriteFeatures {
 
@@ -157,7 +157,7 @@ final class WriteFeatures {
         return copies;
     }
 
-    /** The import also deletes the keys that are not in the file. */
+    /** Imports a CSV file into {@code /app}, and deletes the keys there that are not in the file. */
     void importFile() throws IOException {
         List<String> names = List.of("dir/imported", "edited", "private/key");
         Path file = Files.writeString(

@@ -147,7 +147,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void returnsSshSecretBeforeClearingIt(FxRobot robot) throws Exception {
+    void sshPromptReturnsSecretAndClearsItsField(FxRobot robot) throws Exception {
         Future<Optional<String>> reply =
                 executor.submit(() -> prompts.ask(new SshPrompt(new SshHost("bastion"), "Password:")));
         expect(() -> robot.lookup("#ssh-secret").tryQuery().isPresent());
@@ -161,7 +161,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void returnsPasswordOnceOrEmptyIfCancelled(FxRobot robot) {
+    void passwordPromptReturnsPasswordOrEmptyIfCancelled(FxRobot robot) {
         List<Optional<String>> passwords = new ArrayList<>();
         for (String button : List.of("#dialog-action", "#dialog-cancel")) {
             robot.interact(() -> {
@@ -281,7 +281,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @ParameterizedTest
     @ValueSource(strings = {"'command':'sudo -n forward'", "'ssh':'a','tlsFiles':'sudo'"})
-    void importsCommandsOnlyAfterConfirmation(String fields, FxRobot robot) throws Exception {
+    void importsConnectionThatRunsCommandsOnlyAfterConfirmation(String fields, FxRobot robot) throws Exception {
         List<Connection> imported = List.of(SshConnectionTest.stored(fields));
         for (String button : List.of("#dialog-cancel", "#dialog-action")) {
             robot.interact(() -> {

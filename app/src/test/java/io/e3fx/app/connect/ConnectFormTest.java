@@ -30,7 +30,7 @@ class ConnectFormTest {
     }
 
     @Test
-    void parsesUserMappingAndStartDirectory() throws Exception {
+    void parsesUserAndAddressMappingAndStartDirectory() throws Exception {
         ConnectionSettings access = new ConnectForm(
                         "h:1",
                         " ada ",
@@ -55,7 +55,7 @@ class ConnectFormTest {
     }
 
     @Test
-    void separatorAppliesToStartDirectoryAndLaterPaths() throws Exception {
+    void separatorAppliesToStartDirectoryAndPathParsing() throws Exception {
         ConnectionSettings access = new ConnectForm(
                         "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
                 .access()

@@ -102,7 +102,10 @@ class ConnectionsTest {
                 .isEmpty();
     }
 
-    /** Expects the fault, with details that start with {@code facts}. */
+    /**
+     * Asserts that parsing the text fails with the given fault, and that the exception's arguments start with
+     * {@code facts}.
+     */
     private static void assertRejected(String text, Fault fault, Object... facts) {
         assertThatThrownBy(() -> ConnectionsJson.parse(text))
                 .isInstanceOfSatisfying(InvalidFileException.class, invalidFile -> {

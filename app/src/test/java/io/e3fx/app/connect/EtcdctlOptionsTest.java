@@ -61,7 +61,7 @@ class EtcdctlOptionsTest {
     }
 
     @Test
-    void addressesAreNotACommand() {
+    void doesNotTreatPlainAddressesAsCommand() {
         assertThat(EtcdctlOptions.areIn("http://etcdctl:2379, etcdctl , b")).isFalse();
     }
 }

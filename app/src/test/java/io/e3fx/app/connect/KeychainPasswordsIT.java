@@ -18,7 +18,10 @@ class KeychainPasswordsIT {
     private static final String PASSWORD = "p\u00e4ss \"word\"";
     private static final Path KEYCHAIN = Path.of("/usr/bin/gnome-keyring-daemon");
 
-    /** Runs the appended command twice: the first process stores the password, and the second reads it. */
+    /**
+     * A shell script that unlocks the keyring and runs its arguments as a command, twice. The first run stores the
+     * password, and the second reads it.
+     */
     private static final String SESSION =
             "printf x | gnome-keyring-daemon --unlock --components=secrets >&2 && \"$@\" keep && \"$@\"";
 

@@ -83,7 +83,7 @@ class SshConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"'command':'kubectl port-forward a 2379'", "'ssh':'a','tlsFiles':'sudo'"})
-    void storedAddressIsRejectedIfTunnelFieldsAreDropped(String fields) throws Exception {
+    void rejectsStoredAddressIfOlderReleaseDroppedTunnelFields(String fields) throws Exception {
         Connection connection = stored(fields + ",'metrics':'h:2381'");
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(connection))))
                 .containsExactly(connection);
@@ -95,7 +95,7 @@ class SshConnectionTest {
     }
 
     @Test
-    void openTabKeepsItsCommandAndMetricsUrl() throws Exception {
+    void connectionOfOpenTabKeepsTunnelCommandAndMetricsUrl() throws Exception {
         ConnectionSettings access = stored("'command':'A=b kubectl a','metrics':'h:2381/metrics'")
                 .form()
                 .access(tunnels);

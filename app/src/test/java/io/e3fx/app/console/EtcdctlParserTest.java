@@ -18,7 +18,7 @@ class EtcdctlParserTest {
                 "echo a b | e3fx etcdctl put k",
                 "# comment\nprintf '%s\\n' 'a b' | ETCDCTL_API=3 etcdctl put k"
             })
-    void findsArgumentsAndInput(String text) throws UnsupportedSyntaxException {
+    void parsesArgumentsAndStandardInput(String text) throws UnsupportedSyntaxException {
         EmbeddedCommand command = EtcdctlParser.parse(text).command();
         assertThat(command.words()).containsExactly("put", "k");
         assertThat(command.input()).isEqualTo("a b\n");
@@ -35,7 +35,7 @@ class EtcdctlParserTest {
                 "txn <<EOF\nEOF\ndel a",
                 "put k <<< a --lease=1"
             })
-    void rejectsWhatOnlyAShellCanRun(String text) {
+    void rejectsSyntaxThatRequiresAShell(String text) {
         assertThatThrownBy(() -> EtcdctlParser.parse(text)).isInstanceOf(UnsupportedSyntaxException.class);
     }
 }

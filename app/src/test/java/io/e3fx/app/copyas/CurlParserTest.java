@@ -42,7 +42,7 @@ class CurlParserTest {
     }
 
     @Test
-    void parsesPromptAndLineContinuations() {
+    void parsesCommandWithShellPromptAndLineContinuations() {
         assertThat(request("$ curl -sLXPUT \\\n  h:1/v2/keys/a \\\r\n -d value=1 -d ttl=5"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "1").form("ttl", "5"));
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class NativeSyntaxTest {
 
     @Test
-    void translatesSingleCommandsOnWindowsOnly() {
+    void translatesSingleCommandToPowerShellOnlyOnWindows() {
         String put = "ETCDCTL_API=3 etcdctl put /k 'it'\\''s $5'";
 
         assertThat(NativeSyntax.of(put, MAC)).isEqualTo(put);
@@ -18,7 +18,7 @@ class NativeSyntaxTest {
     }
 
     @Test
-    void labelsScripts() {
+    void prefixesUntranslatableScriptWithCommentOnWindows() {
         assertThat(NativeSyntax.of("printf a | etcdctl txn", WINDOWS))
                 .startsWith("# ")
                 .endsWith("| etcdctl txn");

@@ -34,7 +34,7 @@ class RequestTextTest {
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
-    void skipsCertificateVerificationLikeTheConnection() {
+    void skipsCertificateVerificationIfConnectionDoes() {
         TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
         RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified));
         RawRequest read = V3.read(TreePath.of("/a"));

@@ -170,7 +170,7 @@ class V3LinesIT {
 
     @ParameterizedTest
     @EnumSource
-    void loggedRequestsCanBeRepeatedAndCopied(Kind kind) throws Exception {
+    void loggedRequestsCanBeResentOrRunAsShellCommands(Kind kind) throws Exception {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ConnectionSettings access =
@@ -219,7 +219,7 @@ class V3LinesIT {
         try (OutputStream in = sh.getOutputStream()) {
             in.write((PASSWORD + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
-            // The command did not prompt for a password.
+            // The command has closed its input without reading a password, which is not an error.
         }
         String out = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         var _ = sh.waitFor();

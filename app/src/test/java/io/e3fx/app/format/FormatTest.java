@@ -129,7 +129,9 @@ class FormatTest {
         }
     }
 
-    /** Parses the value as an application would. JSON is parsed as YAML. */
+    /**
+     * Parses the value and returns its data without the formatting, for comparison. The YAML parser also reads JSON.
+     */
     private static String loaded(String value) {
         LoadSettings settings =
                 LoadSettings.builder().setAllowDuplicateKeys(true).build();
@@ -139,7 +141,7 @@ class FormatTest {
     }
 
     @Test
-    void addsNoFinalNewlineToBlockScalar() {
+    void reformattingYamlAddsNoFinalNewlineToBlockScalar() {
         String value = "user: me\npassword: |\n  s3cret";
         assertThat(Format.of(value)).isEqualTo(Format.YAML);
         assertThat(Formats.pretty(Format.YAML, value))
@@ -159,7 +161,7 @@ class FormatTest {
     @CsvSource(
             delimiter = '|',
             value = {"JSON | {\"a\": }", "JSON | [{\"a\": 1, \"b\" 2}]", "XML  | <?xml version=\"1.0\"?><a><b></a>"})
-    void detectsFormatOfClearlyInvalidValue(Format format, String value) {
+    void detectsFormatDespiteSyntaxError(Format format, String value) {
         assertThat(Format.of(value)).isEqualTo(format);
         assertThat(Formats.check(format, value)).isInstanceOf(FormatCheck.Invalid.class);
     }

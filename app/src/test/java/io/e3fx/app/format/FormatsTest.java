@@ -41,7 +41,7 @@ class FormatsTest {
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
     }
 
-    /** The YAML parser fails on this input when it reads comments. */
+    /** The YAML parser fails on this input when comment parsing is enabled. */
     @Test
     void doesNotFormatYamlWithUnusuallyPlacedComments() {
         assertThat(Formats.pretty(Format.YAML, "a:\n  ? # odd\n    b\n  : c\n"))
@@ -129,7 +129,7 @@ class FormatsTest {
     }
 
     @Test
-    void skipsOversizedValue() {
+    void doesNotValidateOversizedValue() {
         assertThat(Formats.check(Format.JSON, " ".repeat(Formats.MAX_CHARACTERS + 1)))
                 .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE));
     }

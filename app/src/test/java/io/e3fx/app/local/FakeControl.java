@@ -23,7 +23,7 @@ public final class FakeControl implements ClusterControl {
     /** If present, starting fails with this message. */
     public volatile Optional<String> failure = Optional.empty();
 
-    /** Whether there are running members to adopt. */
+    /** Whether an earlier owner has left members running, which the app can adopt. */
     volatile boolean isLeftRunning;
 
     /** If present, changing the keep-running setting fails with this message. */

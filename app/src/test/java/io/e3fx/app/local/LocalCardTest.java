@@ -89,7 +89,7 @@ class LocalCardTest {
     }
 
     @Test
-    void togglesKeepRunningWhileClusterRuns(FxRobot robot) throws Exception {
+    void togglesKeepRunningOptionWhileClusterRuns(FxRobot robot) throws Exception {
         assertThat(keep(robot).isVisible()).isFalse();
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
@@ -105,7 +105,7 @@ class LocalCardTest {
     }
 
     @Test
-    void togglesKeepRunningByKeyboard(FxRobot robot) throws Exception {
+    void keyboardTogglesKeepRunningOption(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
 
@@ -129,7 +129,7 @@ class LocalCardTest {
     }
 
     @Test
-    void adoptDoesNothingWithoutRunningMembers(FxRobot robot) throws Exception {
+    void adoptsNothingIfNoMembersWereLeftRunning(FxRobot robot) throws Exception {
         robot.interact(() -> model.adopt(opened::add));
 
         robot.clickOn("#start-local");
@@ -139,7 +139,7 @@ class LocalCardTest {
     }
 
     @Test
-    void stopOverridesKeepRunning(FxRobot robot) throws Exception {
+    void stopButtonOverridesKeepRunningOption(FxRobot robot) throws Exception {
         control.isLeftRunning = true;
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isSelected());
@@ -152,7 +152,7 @@ class LocalCardTest {
     }
 
     @Test
-    void failedKeepRunningShowsErrorAndStaysUnchecked(FxRobot robot) throws Exception {
+    void keepRunningOptionStaysUncheckedAndShowsErrorOnFailure(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class NewClusterTest {
 
     @Test
-    void rejectsInvalidNamesAndDuplicatesIgnoringCase() {
+    void rejectsInvalidNamesAndCaseInsensitiveDuplicates() {
         assertThat(NewCluster.check("demo", List.of("default"))).isEqualTo(NewCluster.Verdict.VALID);
         assertThat(NewCluster.check("Demo", List.of("demo"))).isEqualTo(NewCluster.Verdict.TAKEN);
         assertThat(NewCluster.check("../demo", List.of())).isEqualTo(NewCluster.Verdict.NO_NAME);

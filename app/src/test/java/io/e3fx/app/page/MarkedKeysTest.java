@@ -25,7 +25,7 @@ class MarkedKeysTest {
     }
 
     @Test
-    void savesMarksMadeBeforeClusterIsIdentified() {
+    void savesKeysMarkedBeforeClusterIdIsKnown() {
         marked.toggle(TreePath.of("/early"));
         marked.open(
                 List.of(TreePath.of("/old")),

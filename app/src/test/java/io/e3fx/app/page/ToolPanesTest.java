@@ -41,7 +41,7 @@ class ToolPanesTest {
         robot.interact(() -> panes.open("test"));
         double height = height();
         for (int i = 0; i < 3; i++) {
-            // The main area can absorb 10 pixels, but 90 pixels must also shrink the open pane.
+            // Taking 10 pixels from the page shrinks only the main area; taking 90 also shrinks the open pane.
             shrink(robot, 10);
             assertThat(height()).isCloseTo(height, within(1.0));
             shrink(robot, 90);
@@ -52,8 +52,8 @@ class ToolPanesTest {
     }
 
     /**
-     * A replacement workspace (after authentication is enabled, for example) receives a command before its first
-     * layout.
+     * A pane can be opened before the first layout when the workspace has just been replaced, for example after
+     * authentication is enabled.
      */
     @Test
     void openingPaneBeforeFirstLayoutKeepsOtherDividers(FxRobot robot) {

@@ -125,7 +125,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void v2CountStopsAtItsLimits() throws Exception {
+    void v2KeyCountIsLowerBoundBeyondDirectoryOrKeyLimit() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
         ClusterClient client = client(access);
         for (int i = 0; i < 50; i++) {

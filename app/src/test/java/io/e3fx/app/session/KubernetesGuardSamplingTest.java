@@ -141,11 +141,11 @@ class KubernetesGuardSamplingTest {
     }
 
     /**
-     * If a method were not forwarded, the interface's default method would silently replace the cluster's
-     * implementation.
+     * If {@code GuardedKeys} did not forward a method, the interface's default method would silently run instead of the
+     * delegate's implementation.
      */
     @Test
-    void guardedKeysForwardEveryMethodThatTheClusterImplements() {
+    void guardedKeysOverridesEveryMethodThatItsDelegateImplements() {
         assertThat(Stream.of(keys.getClass().getMethods())
                         .filter(method -> !method.isDefault())
                         .map(Method::getName))

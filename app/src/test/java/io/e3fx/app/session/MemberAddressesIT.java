@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A session on real etcd behind a mapped port. */
+/** Tests a session that reaches real etcd through a mapped port. */
 class MemberAddressesIT {
 
     private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
 
     /**
-     * The server at the advertised URL reports the same cluster and member IDs, but so would a separate cluster that
-     * was started with the same flags.
+     * The session must not fall back to the member's advertised URL. The server there reports the same cluster and
+     * member IDs, but so would a separate cluster that was started with the same flags.
      */
     @Test
     @Timeout(120)
@@ -62,7 +62,7 @@ class MemberAddressesIT {
 
     @Test
     @Timeout(120)
-    void distinguishesTwinClusterFromSecondAddressByRevision(@TempDir Path folder) throws Exception {
+    void detectsSeparateClusterWithSameIdsByItsRevision(@TempDir Path folder) throws Exception {
         try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
                 OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {

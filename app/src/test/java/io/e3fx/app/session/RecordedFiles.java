@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The recorded settings and drafts of formats 1 and 2. */
+/** Test fixtures: settings and draft files that were saved in format versions 1 and 2. */
 public final class RecordedFiles {
 
     /** The keys in the recorded files: one for each way in which format 1 encodes a key. */
@@ -27,7 +27,7 @@ public final class RecordedFiles {
 
     private RecordedFiles() {}
 
-    /** Copies the files of a recorded folder. */
+    /** Copies the files of a test resource folder to the target directory. */
     public static void copy(String folder, Path target) throws IOException, URISyntaxException {
         Path source = Path.of(RecordedFiles.class.getResource("/" + folder).toURI());
         Files.createDirectories(target);

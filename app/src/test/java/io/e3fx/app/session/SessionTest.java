@@ -38,7 +38,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A v2 session: its watch, writes, login and request log. */
+/** Tests a v2 session: its watch, writes, login and request log. */
 class SessionTest {
 
     @AutoClose
@@ -172,7 +172,7 @@ class SessionTest {
     }
 
     @Test
-    void logsRepeatableRequestsWithoutPasswords() throws Exception {
+    void loggedRequestsCanBeReplayedAndOmitPasswords() throws Exception {
         BlockingQueue<LoggedRequest> sent = new LinkedBlockingQueue<>();
         session.start();
         awaitLive();

@@ -73,7 +73,7 @@ class SubtreeTest {
 
     @ParameterizedTest
     @EnumSource
-    void stopsWithinLargeDirectory(ApiVersion api) throws Exception {
+    void stopsAtNodeLimitInMiddleOfLargeDirectory(ApiVersion api) throws Exception {
         keys.use(api);
         keys.putMany(100, i -> "/a/%02d".formatted(i), "");
         assertThatThrownBy(() -> read("/a", FIVE)).isEqualTo(new TooLargeException(6));
@@ -112,7 +112,7 @@ class SubtreeTest {
     }
 
     @Test
-    void v3SubtreeHasOnlyKeysFromWhichDirectoriesAreDerived() throws Exception {
+    void v3SubtreeStoresOnlyKeysAndDerivesDirectories() throws Exception {
         keys.put("/a", "1");
         keys.put("/a/b/c", "2");
         TreePath top = TreePath.of("/a");

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The main window on a small screen. */
+/** Tests the main window on a small screen. */
 @ExtendWith(FxExtension.class)
 class MainWindowTest {
 
@@ -110,7 +110,7 @@ class MainWindowTest {
     }
 
     @Test
-    void showsFullStartErrorWithoutOverlap(FxRobot robot) throws Exception {
+    void showsLongStartErrorWithoutOverlappingOtherControls(FxRobot robot) throws Exception {
         control.failure = Optional.of(LONG_FAILURE);
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
@@ -137,7 +137,7 @@ class MainWindowTest {
     }
 
     @Test
-    void focusesTreeAfterKeyboardStart(FxRobot robot) throws Exception {
+    void focusesTreeAfterClusterIsStartedByKeyboard(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
         expect(() -> window.workspace().isPresent());
@@ -185,7 +185,7 @@ class MainWindowTest {
     }
 
     @Test
-    void appliesSavesAndResetsZoom(FxRobot robot) throws Exception {
+    void zoomIsAppliedSavedAndReset(FxRobot robot) throws Exception {
         double before = bounds(robot, "#start-local").getHeight();
         robot.push(KeyCode.SHORTCUT, KeyCode.EQUALS);
         robot.push(KeyCode.SHORTCUT, KeyCode.ADD);
@@ -201,7 +201,7 @@ class MainWindowTest {
         expect(() -> robot.lookup("#preferences-language").tryQuery().isPresent());
         robot.interact(() -> {
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
-            // GTK sometimes collapses a dialog that is not resizable.
+            // The dialog must be resizable, because GTK sometimes collapses a dialog that is not.
             assertThat(((Stage) Window.getWindows().getLast()).isResizable()).isTrue();
             choose(robot, "#preferences-language", Settings.Language.CHINESE);
             choose(robot, "#preferences-appearance", Settings.Appearance.DARK);

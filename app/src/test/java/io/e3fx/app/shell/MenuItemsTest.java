@@ -24,7 +24,7 @@ import org.testfx.api.FxRobot;
 class MenuItemsTest {
 
     @Test
-    void itemIsAlignedAfterMenuWasShownWithoutIt(FxRobot robot) {
+    void hiddenItemIsAlignedWhenShownAgain(FxRobot robot) {
         robot.interact(() -> {
             BooleanProperty offered = new SimpleBooleanProperty(true);
             CommandTable table = new CommandTable().on(AppCommand.EDIT, () -> {});

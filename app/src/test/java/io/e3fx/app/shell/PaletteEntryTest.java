@@ -43,7 +43,7 @@ class PaletteEntryTest {
     }
 
     @Test
-    void submenusAndOfferedActionsAreSearched() {
+    void searchesSubmenusAndActionsWithoutMenuItem() {
         Menu edit = new Menu("Edit", null, menu("Copy as", "etcdctl"));
         List<PaletteEntry> entries =
                 PaletteEntry.of(List.of(edit), List.of(new PaletteAction("Member", "etcd2: Kill", () -> {})));

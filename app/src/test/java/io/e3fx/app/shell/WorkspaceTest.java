@@ -63,7 +63,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class WorkspaceTest {
 
-    /** Nothing listens on this port; the page is fully built anyway. */
+    /** An address at which nothing listens. The tests need no cluster, because the page is fully built without one. */
     private static final List<Endpoint> UNREACHABLE = Endpoint.parseList("http://127.0.0.1:1");
 
     @TempDir

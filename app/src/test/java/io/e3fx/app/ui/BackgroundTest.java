@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class BackgroundTest {
 
     @Test
-    void dropsWorkThatALateCallbackStartsAfterShutdown() {
+    void dropsWorkStartedByCallbackAfterShutdown() {
         List<Runnable> deliveries = new ArrayList<>();
         List<String> results = new ArrayList<>();
         try (ExecutorService executor = Executors.newSingleThreadExecutor()) {

@@ -43,7 +43,10 @@ public final class FxExtension extends ApplicationExtension {
     /** Several rounds are needed, because a task may queue another task and a layout pass may request another pass. */
     private static final int FLUSH_ROUNDS = 3;
 
-    /** Exceeds the distance that the pointer may move during a double click. */
+    /**
+     * How many pixels the pointer is moved aside before a click, so that consecutive clicks do not count as a double
+     * click.
+     */
     private static final int CLICK_DISTANCE = 12;
 
     /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class NodesTest {
 
     @Test
-    void insertsHiddenPartWhenFirstShownAndKeepsIt() {
+    void addsHiddenChildWhenFirstShownAndKeepsItWhenHiddenAgain() {
         Region first = new Region();
         Region second = new Region();
         Region third = new Region();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ShortcutsTest {
     @ParameterizedTest
     @EnumSource(OperatingSystem.class)
-    void shortcutsAreDistinctAndTypeNoCharacters(OperatingSystem os) throws IllegalAccessException {
+    void shortcutsAreUniqueAndDoNotClashWithTextInput(OperatingSystem os) throws IllegalAccessException {
         Set<AppCommand> commands = new HashSet<>();
         for (Field field : AppCommand.class.getFields()) {
             commands.add((AppCommand) field.get(null));
@@ -46,7 +46,7 @@ class ShortcutsTest {
         "MAC, Shortcut+H, Shortcut+Alt+F",
         "MAC, Alt+Left, Shortcut+Open Bracket"
     })
-    void adaptsAShortcut(OperatingSystem os, String keys, String expected) {
+    void adaptsShortcutToOperatingSystem(OperatingSystem os, String keys, String expected) {
         assertThat(Shortcuts.of(keys, os)).isEqualTo(KeyCombination.valueOf(expected));
     }
 

@@ -61,7 +61,7 @@ class PlanRunTest {
     }
 
     @Test
-    void createsEverythingBeforeDeleting() throws Exception {
+    void moveCreatesAllTargetsBeforeDeletingSources() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
@@ -76,7 +76,7 @@ class PlanRunTest {
     }
 
     @Test
-    void moveLeavesHiddenKeysAndTheirDirectory() throws Exception {
+    void moveLeavesHiddenKeysAndTheirDirectoryAtSource() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
@@ -168,7 +168,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void countsKeysThatMoveOverwrites(ApiVersion api) throws Exception {
+    void countsKeysOverwrittenByMove(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
@@ -212,7 +212,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void stopsWithoutDeletingWhenUnreachable(ApiVersion api) throws Exception {
+    void moveStopsWithoutDeletingWhenClusterIsUnreachable(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
@@ -267,7 +267,7 @@ class PlanRunTest {
     }
 
     @Test
-    void listsValuesThatLostNonUtf8Bytes() throws Exception {
+    void planListsV2ValuesThatContainReplacementCharacters() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
@@ -355,7 +355,7 @@ class PlanRunTest {
     }
 
     @Test
-    void previewListsADirectoryAndItsOwnKeySeparately() throws Exception {
+    void previewListsDirectoryAndKeyOfSameNameSeparately() throws Exception {
         keys.put("/a", "own");
         keys.put("/a/k", "1");
         keys.put("/b", "taken");

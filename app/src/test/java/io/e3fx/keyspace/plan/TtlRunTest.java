@@ -81,7 +81,7 @@ class TtlRunTest {
     }
 
     @Test
-    void doesNotResendValueThatLostNonUtf8Bytes() {
+    void doesNotWriteBackValueWithReplacementCharacters() {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));

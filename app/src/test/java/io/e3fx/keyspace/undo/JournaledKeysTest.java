@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Journal recording, and the guards of undo and redo. */
+/** Tests what the journal records, and that undo and redo do not overwrite concurrent changes. */
 class JournaledKeysTest {
 
     private static final JournalLimits LIMITS = new JournalLimits(3, 100, new ReadBounds(4, 50));
@@ -127,7 +127,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void recognizesOwnWritesByKeyAndIndex() {
+    void recognizesOwnWritesByKeyAndModRevision() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);
         long created = index("/d/k");
@@ -167,7 +167,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void forgetsOldestOwnWrites(ApiVersion api) {
+    void remembersOnlyMostRecentOwnWrites(ApiVersion api) {
         cluster.use(api);
         List<Long> indexes = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -181,7 +181,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void undoesChangesOfOneKeyInOrder(ApiVersion api) {
+    void undoesChangesOfOneKeyNewestFirst(ApiVersion api) {
         cluster.use(api);
         keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
@@ -345,7 +345,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void undoesDirectoryTtlOnlyIfUnchanged() {
+    void undoesDirectoryTtlChangeUnlessAnotherClientChangedItSince() {
         cluster.use(ApiVersion.V2);
         cluster.mkdir("/d");
         keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
@@ -420,7 +420,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void listsValuesThatLostNonUtf8BytesBeforeUndo() {
+    void listsKeysThatUndoWouldRestoreWithReplacementCharacters() {
         cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
@@ -430,7 +430,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void reportsRefreshesAndHiddenKeysThatWatchesOmit() {
+    void emitsEventsForTtlRefreshesAndHiddenKeysBecauseWatchesOmitThem() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
@@ -462,7 +462,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void undoingMoveKeepsTargetAfterLostDeleteResponse() {
+    void undoOfMoveKeepsTargetIfOutcomeOfSourceDeleteIsUnknown() {
         cluster.use(ApiVersion.V2);
         cluster.put("/a", "1");
         KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));

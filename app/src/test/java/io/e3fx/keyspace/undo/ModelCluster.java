@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The second client of the model test. It uses the JSON gateway, so that the oracle shares no code with the app's
- * writes.
+ * The second client in {@code MutationModelIT}. It uses the JSON gateway, so that the test's checks share no code with
+ * the app's writes.
  */
 final class ModelCluster implements AutoCloseable {
 

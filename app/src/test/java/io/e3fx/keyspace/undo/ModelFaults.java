@@ -4,8 +4,8 @@ import io.e3fx.app.CuttableProxy;
 import java.util.regex.Pattern;
 
 /**
- * Injects one network fault into an operation, and lets the other client write while the app waits for the affected
- * response. Thread-safe.
+ * Injects one network fault into an operation of the app, and lets a second client write while the app waits for the
+ * affected response. Thread-safe.
  */
 final class ModelFaults {
 
@@ -20,8 +20,9 @@ final class ModelFaults {
     }
 
     /**
-     * Matches the TTL field of a LeaseTimeToLiveResponse for the model's leases. It is rewritten to 0, so that the app
-     * sees every lease in its last second, as can happen with a short lease that is kept alive.
+     * Matches the remaining TTL in an encoded LeaseTimeToLiveResponse for a lease of this test. The proxy rewrites the
+     * TTL to 0, so that the app sees every lease in its last second, as can happen with a short lease that is kept
+     * alive.
      */
     private static final Pattern REMAINING_TTL =
             Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));

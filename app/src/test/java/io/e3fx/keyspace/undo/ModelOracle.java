@@ -62,8 +62,8 @@ final class ModelOracle {
     }
 
     /**
-     * Asserts that the app's revisions after {@code sinceRevision} contain only complete requested groups, each applied
-     * at most once.
+     * Checks the revisions that the app created after {@code sinceRevision}. They may contain only the requested groups
+     * of edits, and each group must be complete and applied at most once.
      */
     Verdict judge(List<List<Edit>> requested, long sinceRevision, Set<Long> foreignRevisions) {
         List<List<Edit>> left = new ArrayList<>(requested);

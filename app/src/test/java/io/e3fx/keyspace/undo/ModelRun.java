@@ -63,7 +63,10 @@ final class ModelRun {
     static final long LEASE_SECONDS = 120;
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
 
-    /** Some of these names are deliberately prefixes of others. */
+    /**
+     * The suffixes from which random keys are built. Some are deliberately prefixes of others, so that a key can also
+     * be a directory.
+     */
     private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
@@ -228,7 +231,8 @@ final class ModelRun {
         }
         String key = pick(List.copyOf(shown.keySet()));
         String directory = key.substring(0, root.length() + 2);
-        // The editor cannot open a directory marker.
+        // If the key is an e3w directory marker, exclude the editor's operations (11 and 12), because the editor cannot
+        // open such a key.
         int kind = random.nextInt(shown.get(key).value().equals(KeyEntry.MARKER.text()) ? 11 : 13);
         User user = kind < 5 ? pick(List.of(admin, restricted)) : admin;
         ModelPlans plans = new ModelPlans(user, shown);
@@ -264,8 +268,8 @@ final class ModelRun {
     }
 
     /**
-     * Whether the group uses a lease that has a key the user may not write. Attaching to such a lease is forbidden,
-     * although etcd 3.4 does not check this in a transaction.
+     * Whether the edits attach a key to a lease that holds another key which the user may not write. etcd forbids such
+     * a write, although 3.4 omits the check inside a transaction.
      */
     private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
         Set<Long> needed = group.stream()
@@ -311,14 +315,15 @@ final class ModelRun {
                 .map(Edit::key)
                 .toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
-        // A create's guard cannot detect that the key was created and deleted in the meantime, so a delayed create
-        // would be applied after the delete.
+        // The concurrent client must not delete keys while a request is delayed. A delayed create would be applied
+        // after such a delete, because its guard cannot detect that the key was created and deleted again.
         boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
         if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
             foreignWrite(involved, true).run();
         }
         Runnable concurrently = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
-        // Skip a TTL task's initial reads: a concurrent write before them would change what the task is expected to do.
+        // For a TTL task, inject the fault and the concurrent write only after the task's initial reads. An earlier
+        // write would change what the task is expected to do.
         int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
         faults.arm(fault, root, skipped, () -> {
             foreignRevisions.add(cluster.put("/barrier", "", 0));
@@ -474,7 +479,10 @@ final class ModelRun {
                         CLOCK));
     }
 
-    /** Picks a random write for the other client to send later, usually at or near a key of the operation. */
+    /**
+     * Returns an action that makes a random write as a concurrent client. The write usually targets one of the
+     * {@code involved} keys, or a key in the same directory.
+     */
     private Runnable foreignWrite(List<String> involved, boolean mayDelete) {
         String near = involved.isEmpty() ? randomKey() : pick(involved);
         String key = random.nextBoolean() ? near : near.substring(0, root.length() + 2) + pick(NAMES);

@@ -76,7 +76,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void doesNotMistakeOtherClientsDeleteForOwnDirectoryDelete() throws Exception {
+    void doesNotTakeCreditForDeleteByAnotherClient() throws Exception {
         put("/d/1", "v");
         PlanRun previewed = deletion("/d");
         put("/d/1", "theirs");

@@ -84,7 +84,12 @@ abstract class V3WritesScenarios {
     private Scheduler clock;
     JournaledKeys keys;
 
-    /** Drops the first response after a write is applied. The returned flag is set once a response was dropped. */
+    /**
+     * Drops the first response that arrives once {@code isApplied} is true, and runs {@code concurrently} at that
+     * moment.
+     *
+     * @return a flag that is set when the response is dropped
+     */
     abstract AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable concurrently);
 
     /** Opens the session and deletes all keys. {@code otherClient} must bypass the injected faults. */
@@ -128,7 +133,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void moveWithLostResponseKeepsLeaseThroughUndoAndRedo() throws Exception {
+    void moveUndoAndRedoKeepLeaseDespiteLostResponse() throws Exception {
         long lease = putLeased("/a");
         AtomicBoolean wasLost = loseResponseWhen(() -> value("/b").equals("v"), () -> {});
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).isAllDone()).isTrue();
@@ -262,7 +267,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void undoAndRedoOfADirectoryMoveAreComplete() throws Exception {
+    void undoesAndRedoesDirectoryMove() throws Exception {
         put("/a/one", "1");
         put("/a/sub/two", "2");
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
@@ -288,7 +293,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void moveAndUndoEachUseOneRevisionAndCountOnlyKeys() throws Exception {
+    void moveAndUndoEachUseOneRevisionAndDoNotCountDirectories() throws Exception {
         for (String key : List.of("/a", "/a/1", "/a/x/2", "/a/x/y/3")) {
             put(key, "v");
         }
@@ -405,7 +410,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void cannotUndoRawDeleteBeyondJournalLimit() throws Exception {
+    void cannotUndoRawDeleteRequestThatExceedsJournalLimit() throws Exception {
         JournalLimits limits = new JournalLimits(10, 1000, new ReadBounds(2, 1000));
         keys = new JournaledKeys(
                 session.keys(), new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());

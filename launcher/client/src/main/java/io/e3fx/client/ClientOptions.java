@@ -200,8 +200,8 @@ public record ClientOptions(
     }
 
     /**
-     * Returns options with the user agent of our etcdctl. Unlike the default user agent, it is subject to injected
-     * client faults.
+     * Returns options with the user agent of our etcdctl. Members inject client faults into requests with this user
+     * agent, but not into those with the default one.
      */
     public ClientOptions asEtcdctl() {
         return new ClientOptions(

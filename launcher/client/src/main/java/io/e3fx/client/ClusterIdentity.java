@@ -39,9 +39,10 @@ public final class ClusterIdentity {
     private boolean isRetired;
 
     /**
-     * Creates an identity that is not pinned yet.
+     * Creates an identity that is not pinned to a cluster yet.
      *
-     * @param directory a directory that the user may read, since not every user may read the root
+     * @param directory the directory in which v2 quorum checks read a key; it must be readable by the user, which the
+     *     root may not be
      */
     public ClusterIdentity(String directory, Scheduler clock) {
         this.clock = clock;
@@ -63,7 +64,7 @@ public final class ClusterIdentity {
         newestIndex = Math.max(newestIndex, index);
     }
 
-    /** A directory that the user may read. */
+    /** Returns the directory in which v2 quorum checks read a key. The user has permission to read it. */
     public String directory() {
         return directory;
     }

@@ -40,7 +40,7 @@ public interface EtcdError {
         return message().contains(AUTHENTICATION_FAILED) || message().contains("user name is empty");
     }
 
-    /** Whether the password may be missing or wrong. */
+    /** Whether a missing or wrong password may have caused this error. */
     default boolean mayNeedLogin() {
         return needsLogin();
     }

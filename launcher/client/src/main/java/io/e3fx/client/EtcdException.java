@@ -45,7 +45,7 @@ public abstract sealed class EtcdException extends Exception
         /** The server does not offer the API. */
         NOT_ETCD,
         OUTCOME_UNKNOWN,
-        /** A read has exceeded the caller's bounds. */
+        /** A read has exceeded the size limits that the caller set. */
         TOO_LARGE,
         /** A bug in this program. */
         INTERNAL

@@ -7,7 +7,10 @@ package io.e3fx.client;
  */
 public record Key(Bytes bytes) implements Comparable<Key> {
 
-    /** Stands for the whole keyspace, since etcd has no empty key. */
+    /**
+     * The empty key, which stands for the whole keyspace. It cannot clash with a real key, because etcd rejects empty
+     * keys.
+     */
     public static final Key EMPTY = new Key(Bytes.EMPTY);
 
     public static Key of(String text) {
@@ -29,8 +32,8 @@ public record Key(Bytes bytes) implements Comparable<Key> {
     }
 
     /**
-     * Formats the key for a slash as separator. For text that a user sees, pass the connection's separator to
-     * {@link #toString(char)}.
+     * Formats the key, assuming that the separator is a slash. For text that a user sees, pass the connection's
+     * separator to {@link #toString(char)}.
      */
     @Override
     public String toString() {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The request was rejected by the rules of the API. A retry would be rejected too. Nothing was changed, except possibly
- * with {@link Reason#NO_SPACE}.
+ * Thrown when a request is rejected under the rules of the API, so a retry would be rejected too. Nothing was changed,
+ * except that a write rejected with {@link Reason#NO_SPACE} may have been applied.
  */
 public final class RejectedException extends EtcdException {
     private static final long serialVersionUID = 1L;

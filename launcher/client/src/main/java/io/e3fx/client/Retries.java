@@ -158,7 +158,7 @@ public final class Retries {
         private long pauseMillis;
         private long startNanos;
 
-        /** Waits and returns true, unless the time is up or the work was cancelled. */
+        /** Waits before the next attempt. Returns false if the timeout has elapsed or the work was cancelled. */
         boolean pause() throws InterruptedException {
             if (pauseMillis == 0) {
                 startNanos = scheduler.nanoTime();

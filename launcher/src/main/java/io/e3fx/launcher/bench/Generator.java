@@ -30,7 +30,9 @@ public final class Generator implements AutoCloseable {
     private List<byte[]> requests;
     private int eventsPerRequest = 1;
 
-    /** Sends one request at a time, and waits for a fixed number of responses, which may use other connections. */
+    /**
+     * Sends one request at a time, and waits for a fixed number of responses, which may arrive on other connections.
+     */
     private static final class Sender {
         private final BenchConnection connection;
         private final int responsesPerRequest;

@@ -34,7 +34,7 @@ final class MeasuredV3 extends MeasuredCluster {
     private static final int PUTS_PER_TXN = 100;
     private static final int KEYS_PER_DELETE = 1000;
 
-    /** A pause that outlasts the 100 ms interval at which etcd commits a backend batch. */
+    /** The pause that puts consecutive writes in separate backend batches. etcd commits a batch every 100 ms. */
     private static final int BATCH_MILLIS = 150;
 
     private static final int SETUP_CONNECTIONS = 16;
@@ -82,7 +82,7 @@ final class MeasuredV3 extends MeasuredCluster {
         };
     }
 
-    /** Grants leases, and prepares to keep them alive. */
+    /** Grants {@code count} leases, and returns a generator that sends keep-alive requests for them. */
     Generator renewals(Endpoint member, int connections, int count) throws IOException, InterruptedException {
         send(GRANT, messages(count, i -> grant(firstLease + i)));
         leases = count;
@@ -107,7 +107,10 @@ final class MeasuredV3 extends MeasuredCluster {
         return new Generator(requests, 1, () -> new V2Connection(member, Optional.empty()));
     }
 
-    /** Returns a generator that reads one key. A linearizable read waits until the member has caught up. */
+    /**
+     * Returns a generator that reads one key. The reads are serializable for {@code Load.GET}. For other loads they are
+     * linearizable, so they wait until the member has caught up.
+     */
     static Generator reads(Load load, Endpoint member, BenchLogin login, int connections) throws IOException {
         RangeRequest read = RangeRequest.newBuilder()
                 .setKey(key(0))

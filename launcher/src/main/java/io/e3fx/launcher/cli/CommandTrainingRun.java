@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 /** The training run for the command line's AOT cache: runs common commands against a temporary cluster. */
 public final class CommandTrainingRun {
 
-    /** The commands to run. {@code up} fails because the cluster is running, but it loads most of its classes first. */
+    /**
+     * The commands whose classes go into the AOT cache. {@code up} fails because the cluster is already running, but by
+     * then it has loaded most of its classes.
+     */
     private static final List<String> COMMANDS = List.of(
             "etcdctl put key value",
             "etcdctl get key",
@@ -49,7 +52,7 @@ public final class CommandTrainingRun {
     private CommandTrainingRun() {}
 
     public static void main(String[] args) throws IOException, ClusterException, InterruptedException {
-        // A cluster that never becomes ready must not block the build.
+        // Exit after a timeout, so that a cluster that never becomes ready cannot block the build.
         CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .execute(() -> System.exit(ExitCode.FAILED));
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);

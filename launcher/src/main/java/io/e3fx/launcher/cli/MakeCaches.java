@@ -33,7 +33,10 @@ public final class MakeCaches {
     private static final Pattern APP_ONLY = Pattern.compile("(app|atlantafx|controlsfx|dbus|jna)-.*");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** Leaves the CPU to the program that the user has just started. */
+    /**
+     * How long to wait before creating the caches in the background, so that the training does not slow down the
+     * program that the user has just started.
+     */
     private static final Duration BACKGROUND_DELAY = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
@@ -48,7 +51,10 @@ public final class MakeCaches {
         scratch = destination.resolve("training");
     }
 
-    /** Takes the arguments of {@link MakeNodeCache}. Exits with status 1 unless all caches were created. */
+    /**
+     * Creates the caches, passing the arguments on to {@link MakeNodeCache}. Exits with status 1 unless all caches were
+     * created.
+     */
     public static void main(String[] args) throws IOException, InterruptedException, ClusterException {
         Runtime.getRuntime().addShutdownHook(new Thread(MakeCaches::killDescendants));
         Optional<UserCaches> caches = UserCaches.current();
@@ -60,7 +66,8 @@ public final class MakeCaches {
     private boolean fill(UserCaches caches) throws IOException, InterruptedException {
         LowPriority.enterOnWindows();
         Thread.sleep(BACKGROUND_DELAY);
-        // Installations take turns, because their trainings would pick the same ports.
+        // Let only one e3fx installation create caches at a time, because concurrent training runs would pick the same
+        // ports.
         try (FileChannel lock = FileChannel.open(
                         destination.resolveSibling("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock _ = lock.lock()) {
@@ -79,7 +86,8 @@ public final class MakeCaches {
         try {
             List<String> node = java(COMMAND);
             node.add("-Djava.io.tmpdir=" + scratch);
-            // C2 pays off for the client only in the long training.
+            // This JVM is the client that sends the training load. Enable its C2 compiler only for the --long training,
+            // because the short training ends before C2 pays off.
             node.addAll(List.of(
                     "-XX:TieredStopAtLevel=" + (nodeArguments.isEmpty() ? 1 : 4), MakeNodeCache.class.getName()));
             node.addAll(nodeArguments);
@@ -128,7 +136,10 @@ public final class MakeCaches {
                 "-De3fx.cache=" + System.getProperty("e3fx.cache", "")));
     }
 
-    /** Returns the class path that the system's start script uses. The JVM ignores a cache made with another one. */
+    /**
+     * Returns the class path that the start script uses on this operating system. The JVM ignores an AOT cache that was
+     * created with a different class path.
+     */
     static String classPath(Path jars, String program, OperatingSystem os) throws IOException {
         if (os.isWindows()) {
             return jars + "\\*";

@@ -284,11 +284,13 @@ record ClusterOpening(
      * @throws ClusterInUseException if the cluster already has an owner
      */
     static FileChannel lock(ClusterFiles files) throws IOException, ClusterException, InterruptedException {
-        // Check without opening the lock file: closing any channel to it would release this process's lock.
+        // Check for an owner without opening the lock file. If this process already holds the lock, closing any channel
+        // to the file would release it.
         if (OwnerLink.isOwned(files)) {
             throw files.inUse();
         }
-        // Keep other processes from deleting the directory meanwhile, because locking a deleted file has no effect.
+        // Keep other processes from deleting the directory until its lock file is locked, because locking a deleted
+        // file has no effect.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             Files.createDirectories(files.folder());
             return lockFile(files);

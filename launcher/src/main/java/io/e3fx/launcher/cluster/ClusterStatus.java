@@ -39,7 +39,7 @@ public record ClusterStatus(
         return members.stream().anyMatch(member -> member.state().processId().isPresent());
     }
 
-    /** Counts the members that are running and not paused. */
+    /** Returns the state of the quorum, counting only running, unpaused members as available. */
     public Quorum quorum() {
         long awake = members.stream()
                 .filter(observed -> observed.state() instanceof ProcessState.Up)

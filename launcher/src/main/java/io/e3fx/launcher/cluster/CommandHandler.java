@@ -37,7 +37,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
         this.cluster = cluster;
     }
 
-    /** Releases all waiting threads. */
+    /** Releases the threads that are waiting in {@code awaitDown}. */
     void close() {
         down.countDown();
     }
@@ -207,8 +207,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     /**
-     * Starts members and completes their pending membership changes. A change needs a quorum, so members with a pending
-     * change start after the others. They start together with the others if there would otherwise be no quorum.
+     * Starts members and completes their pending membership changes. A change needs a quorum, so a member with a
+     * pending change starts last, unless the quorum depends on it.
      */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();

@@ -37,8 +37,8 @@ public final class ExtraFlags {
                     "e3fx manages the member processes"));
 
     /**
-     * Added to the flags under validation, because a member checks its TLS settings only if it has an HTTPS URL.
-     * Validation opens no port and writes no file.
+     * Flags that are added while the user's flags are validated, because a member checks its TLS settings only if it
+     * has an HTTPS URL. Validation opens no port and writes no file.
      */
     private static final List<String> WITH_TLS = List.of(
             "--auto-tls",

@@ -56,11 +56,11 @@ public final class KnownCluster {
     /** How much of a cluster to delete. */
     public enum Extent {
         /**
-         * Keys, member identities and logs. The member count, ports and secrets are preserved, unless
+         * Deletes the keys, member identities and logs. The member count, ports and secrets are preserved, unless
          * {@code cluster.json} is corrupt.
          */
         DATA,
-        /** The whole directory, so that the cluster no longer exists. */
+        /** Deletes the whole directory, so that the cluster no longer exists. */
         EVERYTHING
     }
 
@@ -119,8 +119,8 @@ public final class KnownCluster {
                     : new ProcessState.Failed(
                             end.exitCode(), end.failureMessage().stream().toList());
         }
-        // No exit was recorded. Whether the process crashed or simply exited with its owner depends on the cluster's
-        // ownership.
+        // The process is gone, but no exit was recorded. If the cluster is owned or detached, the process crashed.
+        // Otherwise it exited with its owner.
         return switch (ownership) {
             case OWNED, DETACHED ->
                 new ProcessState.Failed(OptionalInt.empty(), new NodeLog(member.logFile()).lastLines());
@@ -158,7 +158,10 @@ public final class KnownCluster {
         return takeOver(command, runtime);
     }
 
-    /** Takes ownership for the duration of the command. If no member is running, only a start is allowed. */
+    /**
+     * Makes this process the cluster's owner while it executes the command. If no member is running, only a start
+     * command is allowed.
+     */
     private String takeOver(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
         Set<String> starting = Set.of();
         if (command instanceof ClusterCommand.Start(var members)) {
@@ -278,8 +281,8 @@ public final class KnownCluster {
     }
 
     /**
-     * Deletes the lock file and the directory while no other process can take ownership. A process that comes later
-     * creates a new cluster.
+     * Deletes the cluster's lock file and directory. Holds the lock on the parent directory, so that no other process
+     * can take ownership during the deletion. A process that opens the directory afterwards creates a new cluster.
      */
     private void deleteFolder(FileChannel own) throws IOException, ClusterException, InterruptedException {
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
@@ -342,7 +345,10 @@ public final class KnownCluster {
         };
     }
 
-    /** Stops detached members and paused members whose owner has exited. Writes no data, so it works on a full disk. */
+    /**
+     * Stops members that have no owner: they are either detached, or were paused when their owner exited. Writes no
+     * data, so it works on a full disk.
+     */
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             List<ProcessHandle> running = files.runningProcesses();

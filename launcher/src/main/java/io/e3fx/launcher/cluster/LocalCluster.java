@@ -72,7 +72,7 @@ public final class LocalCluster implements AutoCloseable {
     private volatile boolean stopsEvenIfDetached;
     private volatile Optional<SpooledFile> seed = Optional.empty();
 
-    // Guarded by the lock on the members map. The layout field may be read without the lock.
+    // These three fields are guarded by synchronized (members). The layout may also be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
     private ClusterRecord record;
     private volatile ClusterLayout layout;
@@ -184,12 +184,14 @@ public final class LocalCluster implements AutoCloseable {
      * Waits until every member is ready or has failed. If too few are running for a quorum, waits only until they
      * respond. {@link #quorum} and {@link #status} report the result.
      *
-     * <p>Then enables auth if that is pending, completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
-     * if that fails. Last, imports the seed of a new cluster, and throws if that fails.
+     * <p>After the wait, this method finishes any pending setup. It enables auth, completes a membership change that a
+     * crash interrupted, and imports the seed keys of a new cluster. A failed membership change emits
+     * {@link ClusterEvent.ChangeUnfinished}; a failed import throws.
      *
-     * @param gracePeriod how long to wait for the remaining members once one is ready; until then there is no timeout
-     * @throws ClusterException if no member is running, with one line per member; or if the cluster is closed during
-     *     the wait
+     * @param gracePeriod how long to wait for the remaining members once one is ready; there is no timeout for the
+     *     first member
+     * @throws ClusterException if no member is running (the message has one line per member), or if the cluster is
+     *     closed during the wait
      */
     public void awaitReady(Duration gracePeriod) throws ClusterException, InterruptedException {
         List<NodeProcess> settled = new ArrayList<>(all());
@@ -350,7 +352,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             endWithOwner();
         } catch (ClusterException _) {
-            // The next owner finds no running member and clears the marker.
+            // A leftover detached marker is harmless: the next owner finds no running member and clears it.
         }
         stopsEvenIfDetached = true;
         close();
@@ -423,7 +425,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Removes a member from the record. Its process must have exited. */
+    /** Removes a member from {@code cluster.json} and from the process table. Its process must have exited. */
     void forget(String name) throws ClusterException {
         synchronized (members) {
             saveRecord(record.without(name));

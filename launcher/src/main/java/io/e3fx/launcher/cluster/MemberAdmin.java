@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Sends admin requests to a local member, using the token in its data directory. Immutable. */
 public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
-    /** Long enough to snapshot many keys on a slow disk. */
+    /** The timeout of a snapshot request, long enough for many keys on a slow disk. */
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(2);
 
     static MemberAdmin of(MemberLayout member) {
@@ -121,8 +121,9 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Removes earlier delays, which would add to a new delay. The admin API can only clear all peer faults at once, so this
-     * method then restores the other faults, provided that they apply to all peers.
+     * Removes the injected delays, so that a new delay replaces them instead of adding to them. The admin API can only
+     * clear all peer faults at once, so this method injects the other faults again. It restores only those that apply
+     * to all peers.
      */
     private static void replace(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {

@@ -37,7 +37,10 @@ final class MemberChanges {
      */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
 
-    /** A member detects its removal within a second, unless it is partitioned. */
+    /**
+     * How long to wait for a removed member to exit. A member detects its removal within a second, unless it is
+     * partitioned.
+     */
     private static final Duration LEAVE_DEADLINE = Duration.ofSeconds(10);
 
     private final LocalCluster cluster;
@@ -143,7 +146,10 @@ final class MemberChanges {
         }
     }
 
-    /** Assigns and records the member's ports under the lock, so that no other cluster gets the same ports. */
+    /**
+     * Assigns and records the member's ports. Locks the clusters' parent directory while doing so, so that no other
+     * cluster gets the same ports.
+     */
     private void register(String name) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
@@ -205,7 +211,10 @@ final class MemberChanges {
         void run() throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
     }
 
-    /** Runs the remaining steps, and restores the previous entry if the cluster rejects the change. */
+    /**
+     * Runs the steps of a membership change. If the cluster rejects the change, resets the member's entry in
+     * {@code cluster.json} to {@code before}.
+     */
     private void undoIfRejected(Entry before, Steps steps) throws ClusterException, InterruptedException {
         try {
             steps.run();
@@ -304,7 +313,7 @@ final class MemberChanges {
             throw new ClusterException(
                     "invalid member name '" + name + "': use letters, digits, dots, underscores and hyphens");
         }
-        // Some file systems are case-insensitive.
+        // Ignore case, because the name is used in file paths and some file systems are case-insensitive.
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new ClusterException("member " + name + " already exists");
         }

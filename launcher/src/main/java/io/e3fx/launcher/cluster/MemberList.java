@@ -26,8 +26,8 @@ import java.util.Optional;
 record MemberList(List<MemberLayout> serving, Duration deadline) {
 
     /**
-     * How long a change is retried. etcd accepts changes only after the members have been connected for 5 s; the rest
-     * allows for a reconnect and for slow requests.
+     * How long a membership change is retried. etcd accepts changes only after the members have been connected for 5 s.
+     * The other 15 s allow for a reconnect and for slow requests.
      */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -119,7 +119,8 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
                 if (e.error().httpStatus() != CONFLICT) {
                     throw attempts.rejected(e);
                 }
-                // The member was just added, so the next attempt will find it in the list.
+                // A conflict means that the member was added after the list was read. The next attempt will find it in
+                // the list.
                 attempts.pause(e);
             } catch (EtcdException | IOException e) {
                 attempts.pause(e);
@@ -154,7 +155,10 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
         return MemberAdmin.of(serving.get(attempt % serving.size())).membershipClient();
     }
 
-    /** The failed attempts of one change. Once an outcome is unknown, no later failure proves that nothing changed. */
+    /**
+     * Tracks the failed attempts of one membership change. Once an attempt has an unknown outcome, the change may have
+     * been applied, even if later attempts are rejected.
+     */
     private final class Attempts {
         private final long end = System.nanoTime() + deadline.toNanos();
         private final String remedy;

@@ -49,12 +49,14 @@ public final class NodeCache {
     private static final String START = "node-";
     private static final String END = ".aot";
 
-    /** A port that other programs are unlikely to use. */
+    /** The base port of the training cluster. Other programs are unlikely to use it. */
     private static final int BASE_PORT = 21379;
 
     private static final int MEMBERS = 3;
 
-    /** With this length, two sets of jars get the same fingerprint with a probability of 1 in 2^64. */
+    /**
+     * The length of the fingerprint in the cache's file name. Two sets of jars collide with a probability of 1 in 2^64.
+     */
     private static final int FINGERPRINT_BYTES = 8;
 
     private static final Duration READY_DEADLINE = Duration.ofMinutes(1);
@@ -69,7 +71,7 @@ public final class NodeCache {
 
     /**
      * The JVM options for training. Lower compile thresholds put more methods into the cache. The C2 compiler is off,
-     * because every member would repeat its compilations right after startup, when CPU is scarcest.
+     * because every member would repeat the recorded C2 compilations right after startup, when CPU is scarcest.
      */
     private static final List<String> RECORDING =
             List.of("-XX:TieredStopAtLevel=3", "-XX:Tier3InvocationThreshold=60", "-XX:Tier3MinInvocationThreshold=30");
@@ -157,9 +159,10 @@ public final class NodeCache {
             training.finish();
             Path folder = folder(runtime.nodeLib());
             deleteCaches(folder);
-            // The JVM creates a read-only file, which Windows would refuse to delete.
+            // Make the cache writable, so that Windows can delete it later. The JVM creates it read-only.
             var _ = output.toFile().setWritable(true);
-            // A move from another file system is a copy, which a starting member must not see.
+            // Move to a temporary name first. A move between file systems copies the file, and a starting member must
+            // not see a partial copy.
             Path staged = Files.move(output, folder.resolve("node.tmp"), StandardCopyOption.REPLACE_EXISTING);
             Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
             return runtime.withCache(file);
@@ -198,7 +201,7 @@ public final class NodeCache {
         }
     }
 
-    /** Trains the first member as a follower and as the leader. */
+    /** Sends the training requests to the first member, once while it is a follower and once while it is the leader. */
     private void train(Traffic traffic) throws EtcdException, ClusterException, IOException, InterruptedException {
         for (MemberLayout member : layout.members()) {
             awaitReady(member);

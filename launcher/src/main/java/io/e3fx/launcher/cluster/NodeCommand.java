@@ -37,7 +37,10 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static final String HEARTBEAT_MILLIS = "50";
     private static final String ELECTION_MILLIS = "500";
 
-    /** Limits the v3 history. Like etcd, a node keeps all of it by default, and nobody compacts a local cluster. */
+    /**
+     * The number of v3 revisions that auto-compaction retains. Without it the history would grow indefinitely, because
+     * nothing else compacts a local cluster.
+     */
     private static final String RETAINED_REVISIONS = "10000";
 
     /** Few snapshots are retained, because each is as large as the data. */

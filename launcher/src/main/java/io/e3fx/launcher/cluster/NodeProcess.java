@@ -336,7 +336,8 @@ final class NodeProcess {
      */
     private void follow(ProcessHandle watched, boolean listens) {
         try {
-            // Detect listening with a version request, because a health check would wait for a leader.
+            // Use a version request to detect that the member is listening, because a health check would wait for a
+            // leader.
             if (!listens && pollUntil(watched, this::responds)) {
                 listening = true;
                 events.accept(new ClusterEvent.Listening(member.name(), member.endpoint()));
@@ -366,7 +367,10 @@ final class NodeProcess {
         return true;
     }
 
-    /** Waits for the member to catch up with the leader: it holds a request for the member list until then. */
+    /**
+     * Waits for the member to catch up with the leader. Requests the member list, because the member responds to that
+     * request only once it has caught up.
+     */
     private void awaitCaughtUp() throws InterruptedException {
         try {
             health.members();

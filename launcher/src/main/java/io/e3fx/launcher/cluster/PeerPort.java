@@ -18,7 +18,8 @@ final class PeerPort {
         if (probe.isFree(port)) {
             return Optional.empty();
         }
-        // Older versions or manual edits may have assigned one port to two clusters.
+        // Check whether another local cluster has this port. Older versions or manual edits may have assigned one port
+        // to two clusters.
         Optional<String> cluster = neighbour(member, port);
         return Optional.of(
                 cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))

@@ -27,7 +27,10 @@ final class Seeding {
 
     private Seeding() {}
 
-    /** Writes the marker if the spec has a seed. Call this before saving the new cluster's record. */
+    /**
+     * If the spec has a seed file, writes the marker file that flags the import as unfinished. Call this before saving
+     * the new cluster's record.
+     */
     static void begin(ClusterFiles files, ClusterSpec spec) throws IOException {
         Files.deleteIfExists(files.seedingMarker());
         if (spec.seed().isPresent()) {

@@ -69,8 +69,8 @@ record StartWait(
     }
 
     /**
-     * Returns true if there is no quorum and all starting members are listening. A member that is not listening yet is
-     * still awaited, so that a failed start is reported.
+     * Returns whether to stop waiting because there is no quorum. Returns false until all starting members are
+     * listening, so that a failure to start is still reported.
      */
     private boolean cannotBecomeReady(List<NodeProcess> starting) {
         return !quorum.get().hasMajority() && starting.stream().allMatch(NodeProcess::isListening);

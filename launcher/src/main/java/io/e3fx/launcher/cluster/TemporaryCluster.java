@@ -31,7 +31,7 @@ public final class TemporaryCluster implements AutoCloseable {
         home = new ClusterHome(Files.createTempDirectory("e3fx-run-"));
     }
 
-    /** Returns the temporary home, whose default cluster is this cluster. */
+    /** Returns the temporary home directory, in which this cluster is the default one. */
     public ClusterHome home() {
         return home;
     }

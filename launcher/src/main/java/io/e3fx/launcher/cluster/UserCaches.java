@@ -31,7 +31,7 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
         try {
             return Optional.of(Path.of(System.getProperty("e3fx.cache", ""))).filter(Path::isAbsolute);
         } catch (InvalidPathException _) {
-            // On Windows, JVM options lose the characters that are not in the ANSI code page.
+            // The path can be invalid on Windows, where JVM options lose characters outside the ANSI code page.
             return Optional.empty();
         }
     }
@@ -47,7 +47,10 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
                         Path.of(System.getProperty("java.home"))));
     }
 
-    /** Starts a process that creates the caches, if they are due. That process may outlive this one. */
+    /**
+     * Starts a process that creates the caches, unless they exist or a recent attempt was made. That process may
+     * outlive this one.
+     */
     public static void fillInBackground() {
         Optional<UserCaches> caches = current();
         try {
@@ -57,11 +60,15 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
                 caches.get().startTraining();
             }
         } catch (IOException _) {
-            // The folder is not writable, or another process was first. Everything also runs without caches.
+            // The folder is not writable, or another process is already creating the caches. The caches are optional,
+            // so ignore the failure.
         }
     }
 
-    /** Returns whether the caller should train. The log file is the claim, which expires if the training fails. */
+    /**
+     * Tries to claim the training run that creates the caches, and returns whether the caller should start it. The log
+     * file acts as the lock. If the training does not complete, it can be claimed again after a day.
+     */
     boolean claim(Instant now) throws IOException {
         if (Files.exists(marker(".done"))) {
             return false;
@@ -117,7 +124,7 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
                         Folders.delete(other);
                     }
                 } catch (IOException | InvalidPathException _) {
-                    // Not a cache directory, or still in use on Windows.
+                    // Skip the directory: it is not a cache directory, or it is still in use on Windows.
                 }
             }
         }
@@ -131,7 +138,10 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
         }
     }
 
-    /** Returns a file whose name changes when the installation or the runtime is moved or replaced. */
+    /**
+     * Returns the path of a marker file. Its name is a fingerprint of the installation and the runtime, so moving or
+     * replacing them invalidates old markers.
+     */
     private Path marker(String extension) throws IOException {
         Path build = lib.resolve("app", "build-id");
         int fingerprint = Objects.hash(

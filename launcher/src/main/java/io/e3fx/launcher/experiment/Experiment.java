@@ -24,7 +24,10 @@ public enum Experiment {
      */
     public static final Duration DELAY = Duration.ofMillis(200);
 
-    /** Whether the fault is held for a given time. This is false for a wipe, because the member rejoins at once. */
+    /**
+     * Whether the fault stays in effect for a configurable time. This is false for a wipe, because the member rejoins
+     * at once.
+     */
     public boolean hasHold() {
         return this != WIPE_AND_REJOIN;
     }

@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Allows one experiment per cluster, across processes. The system releases the lock of a killed process. */
 final class ExperimentLock implements AutoCloseable {
 
-    /** The locks held by this process. Opening and closing such a lock file a second time would release its lock. */
+    /**
+     * The lock files that this process holds. They must not be opened again, because closing the second channel would
+     * release the lock.
+     */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;

@@ -19,12 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Injects faults through the cluster's owner, and heals them. In case this process is killed, network faults also
- * expire, and the owner, if there is one, restarts stopped members after a delay. Confined to one thread.
+ * Injects faults through the cluster's owner, and heals them. The cluster recovers even if this process is killed:
+ * network faults expire, and the owner (if any) restarts stopped members after a delay. Confined to one thread.
  */
 final class Injector {
 
-    /** How long after the hold time a fault expires if it is not healed. This is longer than the measurements take. */
+    /**
+     * An unhealed fault expires this long after its planned duration (the hold time). The margin lets the measurements
+     * finish before the fault expires.
+     */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     /** Long enough for a member to start and fetch a snapshot on a busy machine. */
@@ -54,7 +57,7 @@ final class Injector {
         this.expiry = hold.plus(GRACE);
     }
 
-    /** Injects a fault, and returns when it was requested, relative to the start of the experiment. */
+    /** Injects a fault. Returns the time of the request, relative to the start of the experiment. */
     Duration inject(Action action, String member) throws ClusterException, CancelledException, InterruptedException {
         progress.checkCancelled();
         ClusterCommand command = switch (action) {

@@ -2,7 +2,7 @@ package io.e3fx.launcher.experiment;
 
 import java.time.Duration;
 
-/** A measured fact. Immutable. */
+/** A fact that was measured during an experiment. Immutable. */
 public sealed interface Observation {
 
     /** The member is the leader in the given term. */

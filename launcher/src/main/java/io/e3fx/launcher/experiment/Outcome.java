@@ -14,7 +14,7 @@ public sealed interface Outcome {
     /** A step failed, and the cluster is healed. */
     record Failed(Exception cause) implements Outcome {}
 
-    /** The cluster was stopped meanwhile, which clears all faults. */
+    /** The cluster was stopped during the experiment. Stopping clears all faults. */
     record ClusterStopped() implements Outcome {}
 
     /** These members did not recover in time. */
@@ -51,7 +51,10 @@ public sealed interface Outcome {
         DISK_FULL,
         /** The voters are not the members that the launcher manages, so the launcher would miscalculate the quorum. */
         OTHER_VOTERS,
-        /** The cluster has learners that the launcher does not know. A wiped member needs the full list to rejoin. */
+        /**
+         * The cluster has learners that the launcher does not know. A wiped member could not rejoin, because it needs
+         * the full member list.
+         */
         LEARNERS,
         /** The member to be wiped has committed entries that some other members have not fsynced. */
         NOT_REPLICATED

@@ -21,12 +21,18 @@ import java.util.Optional;
 /** Inspects a cluster before an experiment. */
 final class Preflight {
 
-    /** Replication is checked several times, because on a busy cluster a follower's fsync briefly trails the commit. */
+    /**
+     * How many times to check that the followers have caught up. One check is not enough, because on a busy cluster a
+     * follower's fsync briefly trails the commit.
+     */
     private static final int MAX_SAMPLES = 5;
 
     private Preflight() {}
 
-    /** Checks the processes, injected faults and storage. */
+    /**
+     * Returns why no experiment can start, or empty if one can. Checks the member processes, injected faults and
+     * storage.
+     */
     static Optional<Rejected> blocker(KnownCluster cluster, ClusterStatus seen) throws InterruptedException {
         if (!seen.isRunning()) {
             return Optional.of(new Rejected(Reason.NOT_RUNNING));

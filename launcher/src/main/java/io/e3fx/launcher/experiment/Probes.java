@@ -26,10 +26,10 @@ import java.util.Optional;
  */
 final class Probes implements AutoCloseable {
 
-    /** Four election timeouts of a local cluster. */
+    /** The timeout for probes that should fail quickly. It equals four election timeouts of a local cluster. */
     static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longer than a member's own request timeout. */
+    /** The timeout for probes that should wait for the member's response. It exceeds a member's own request timeout. */
     static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClusterLayout layout;
@@ -81,7 +81,7 @@ final class Probes implements AutoCloseable {
         return leader;
     }
 
-    /** Sends one request and times it. Empty for a read that is denied, because auth is enabled. */
+    /** Sends one request and measures its duration. Returns empty if the request is a read that auth denies. */
     Optional<Observation.Request> request(String member, Operation operation) throws InterruptedException {
         long startNanos = System.nanoTime();
         Optional<Boolean> served = switch (operation) {

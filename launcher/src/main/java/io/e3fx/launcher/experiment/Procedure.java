@@ -43,7 +43,10 @@ final class Procedure implements AutoCloseable {
         this.writes = new WriteLoop(layout);
     }
 
-    /** Runs the experiment. If healing fails, returns early; {@link Injector#affected} then lists the members. */
+    /**
+     * Runs the experiment. Returns early if an injected fault cannot be removed; {@link Injector#affected} then lists
+     * the members that still have a fault.
+     */
     void run(Experiment experiment) throws ClusterException, CancelledException, InterruptedException {
         progress.observed(new Observation.Leader(before.leader(), before.raftTerm()), true);
         switch (experiment) {

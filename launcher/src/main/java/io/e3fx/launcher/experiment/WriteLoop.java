@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Writes through one member, one empty entry at a time, on a thread of its own. Thread-safe. */
+/**
+ * Repeatedly commits an empty Raft entry through one member and tallies the results. Runs on its own thread.
+ * Thread-safe.
+ */
 final class WriteLoop implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofMillis(50);

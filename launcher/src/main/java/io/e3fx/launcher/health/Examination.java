@@ -40,7 +40,10 @@ public final class Examination {
                 member -> reader.metrics(member, Duration.ofSeconds(2)));
     }
 
-    /** Blocks for at least {@code window}. Fails if the member list cannot be read and no member responds. */
+    /**
+     * Polls the cluster for at least {@code window} and returns the observations. Fails if the member list cannot be
+     * read and no member responds.
+     */
     public Observations run(Duration window, Optional<Validity> clientCertificate)
             throws EtcdException, InterruptedException {
         ObservedCluster cluster = poll();

@@ -47,8 +47,8 @@ public final class FactsReader {
     }
 
     /**
-     * Returns the known facts, updated with the member's current metrics. If the member is down, at most its
-     * certificate is read, because an expired certificate may be the cause.
+     * Returns the known facts, updated with the member's current metrics. For a member that is down, the metrics are
+     * skipped. Its certificate is still read if requested, because an expired certificate may be why it appears down.
      */
     public MemberFacts read(ObservedMember member, MemberFacts known, Duration window, boolean readsCertificate)
             throws InterruptedException {

@@ -9,7 +9,7 @@ import java.util.Map;
 /** A problem of a cluster, or a check that could not be made. Members are given by name. */
 public sealed interface Finding {
 
-    /** Declared from most to least severe. */
+    /** How serious a finding is. The constants are declared from most to least severe. */
     enum Severity {
         /** Requests fail, or soon will. Shown on every page. */
         CRITICAL,
@@ -158,9 +158,9 @@ public sealed interface Finding {
         LAG,
         CERTIFICATE,
         METRICS,
-        /** Fewer than two members could be hashed. */
+        /** Consistency could not be checked, because fewer than two members returned a hash. */
         CONSISTENCY,
-        /** The hashes cover different revisions. */
+        /** The members' hashes cannot be compared, because they cover different revisions. */
         COMPACTION,
         /** Quotas and certificates are unknown until the first probe has finished. */
         PENDING

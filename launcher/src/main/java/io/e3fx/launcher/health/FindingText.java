@@ -92,7 +92,7 @@ public record FindingText(String cause, Finding finding, String title, String re
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
     }
 
-    /** Whether this finding only reports a skipped check, and the cluster is known to have a leader. */
+    /** Whether this finding reports a skipped check other than the essential checks of the members and the leader. */
     public boolean isMinorGap() {
         return severity() == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)

@@ -42,8 +42,9 @@ public record MetricsWindow(List<Scrape> scrapes) {
     }
 
     /**
-     * Returns the p99 of a disk operation or the mean round trip to the slowest peer in milliseconds, the rate of a
-     * counter per second, or the newest value of a gauge. Empty if nothing was measured.
+     * Returns the signal's value, or empty if nothing was measured. For a disk operation, this is the p99 latency in
+     * milliseconds. For round trips, it is the mean time to the slowest peer in milliseconds. For a counter it is the
+     * rate per second, and for a gauge the newest value.
      */
     public OptionalDouble value(Signal signal) {
         if (scrapes.isEmpty()) {

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 /**
  * The inputs of the health checks; {@link #findings} is a pure function of them.
  *
- * @param history includes this poll
- * @param facts by member ID; a member has no entry until it has been probed
- * @param causes by member name
+ * @param history the history up to and including this poll
+ * @param facts each member's facts, by member ID; a member has no entry until it has been probed
+ * @param causes the known reasons why members are impaired, by member name
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
 public record Observations(
@@ -66,7 +66,10 @@ public record Observations(
                 .toList();
     }
 
-    /** Checks for a lost quorum. Unreachable members are no proof of that, since they may still reach each other. */
+    /**
+     * Checks for a lost quorum. Members that this client cannot reach may still reach each other, so they do not prove
+     * a lost quorum.
+     */
     private Stream<Finding> quorum() {
         Optional<Instant> since = history.leaderlessSince();
         if (isQuorumDenied
@@ -209,7 +212,7 @@ public record Observations(
         return count < FREQUENT_ELECTIONS ? Stream.empty() : Stream.of(new Finding.FrequentElections(count));
     }
 
-    /** Returns the findings in the metrics of the selected members. */
+    /** Returns the performance problems that the selected members' metrics show. */
     public Stream<Finding> performance(Predicate<ObservedMember> selected) {
         List<ObservedMember> running = cluster.members().stream()
                 .filter(member -> member.observedState() != ObservedState.DOWN && !causes.containsKey(member.name()))

@@ -65,7 +65,10 @@ record Thresholds(String member, MetricsWindow window) {
         return slow >= MIN_OCCURRENCES && slow > (1 - quantile) * window.increase(signal.metric(), "");
     }
 
-    /** Returns at most one finding per signal, for these members and the links from them to {@code peers}. */
+    /**
+     * Checks the members and their links to {@code peers}. Merges the results into at most one finding per
+     * {@code Signal}.
+     */
     static Stream<Finding> findings(List<Thresholds> members, List<ObservedMember> peers) {
         return Stream.of(Signal.values())
                 .flatMap(signal -> members.stream()

@@ -60,7 +60,7 @@ public final class FileImport {
     }
 
     /**
-     * Writes the keys. Continues after conflicts; any other failure ends the import after its batch.
+     * Writes the keys. A conflict does not stop the import; any other failure stops it after the current batch.
      *
      * @param applied receives the effects of each batch
      * @return whether every key now has its value from the file

@@ -18,7 +18,7 @@ public final class SnapshotUsage {
     /** Returns the usage of a prefix. The result's {@link Space} always describes the whole file. */
     public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
         long revision = index.file().info().revision();
-        // The sort is stable, so each key's newest row comes last.
+        // Deletions precede the live rows and the sort is stable, so each key's newest row comes last.
         List<Row> rows = Stream.concat(
                         index.changesFrom(0).stream().filter(Row::isDeletion), index.range(ZERO, ZERO, revision))
                 .sorted(Comparator.comparing(Row::key, ByteString.unsignedLexicographicalComparator()))

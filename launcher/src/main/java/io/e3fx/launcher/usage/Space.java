@@ -19,7 +19,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
             "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
 
     public enum Kind {
-        /** The current keys and values that were read. */
+        /** The space used by the current keys and values, as far as they were scanned. */
         LIVE,
         /** Earlier versions and deleted keys in a snapshot. */
         HISTORY,
@@ -76,7 +76,10 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         return limit == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(limit);
     }
 
-    /** The quota in the text of {@code /metrics}. etcd reports a disabled quota as a negative number. */
+    /**
+     * Parses the quota from a {@code /metrics} response. Returns {@code Long.MAX_VALUE} for a disabled quota, which
+     * etcd reports as a negative number.
+     */
     public static OptionalLong quotaIn(String metrics) {
         Matcher line = QUOTA.matcher(metrics);
         long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;

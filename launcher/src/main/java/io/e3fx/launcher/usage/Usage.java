@@ -32,7 +32,10 @@ public record Usage(
         mostRewritten = List.copyOf(mostRewritten);
     }
 
-    /** Combines the scanned keys with a member's current database size. The quota is kept if the status has none. */
+    /**
+     * Returns a copy with the database size and quota from a member's status. If the status has no quota, the previous
+     * quota is kept.
+     */
     public Usage withStatus(Endpoint reporter, Maintenance.Status status) {
         return new Usage(
                 revision,

@@ -20,7 +20,7 @@ public record UsageNode(
     public enum Kind {
         PREFIX,
         KEY,
-        /** The remainder of a prefix that is not listed separately. */
+        /** The total of a prefix's keys that are not listed separately. */
         OTHER
     }
 

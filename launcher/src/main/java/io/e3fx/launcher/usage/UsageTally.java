@@ -33,7 +33,7 @@ final class UsageTally {
     private final char separator;
     private final Node root;
 
-    /** The prefixes of the last key, the longest first. */
+    /** The prefixes of the most recently added key, longest first. Later keys may still add to them. */
     private final Deque<Node> open = new ArrayDeque<>();
 
     private final NavigableSet<Node> completed = new TreeSet<>(SMALLEST_FIRST);
@@ -128,7 +128,10 @@ final class UsageTally {
         return List.copyOf(mostRewritten);
     }
 
-    /** Adds a finished node to the longest open prefix, and drops the smallest nodes beyond the limits. */
+    /**
+     * Adds a completed node to its parent prefix. Drops the smallest nodes if that exceeds {@code MAX_CHILDREN} or
+     * {@code MAX_NODES}.
+     */
     private void complete(Node node) {
         node.sequence = sequence++;
         NavigableSet<Node> siblings = open.element().children;

@@ -20,7 +20,7 @@ class RawRequestTest {
     }
 
     @Test
-    void treatsOnlyAuthQueriesAsReads() {
+    void treatsAuthQueriesAsReadsAndAuthChangesAsWrites() {
         assertThat(List.of("status", "user/get", "user/list", "role/get", "role/list"))
                 .allMatch(route -> RawRequest.of("POST", "/v3/auth/" + route).isRead());
         assertThat(List.of("enable", "disable", "user/add", "user/grant", "role/delete"))

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Simulates the network as a map from each address to the member ID that responds there. A twin cluster is simulated by
- * a second address with the same ID.
+ * Simulates the network as a map from each address to the member ID that responds there. A second address with the same
+ * ID simulates a twin, which is a separate cluster with equal IDs.
  */
 class MemberLocatorTest {
 
@@ -39,7 +39,7 @@ class MemberLocatorTest {
         "127.0.0.2:2379, localhost:2379, localhost:2379",
         "remote:2379, 172.17.0.2:2379, 172.17.0.2:2379"
     })
-    void neverProbesAdvertisedUrlOfMemberAtEnteredAddress(String entered, String advertised, String twin)
+    void probesOnlyEnteredAddressOfMemberAndNotItsAdvertisedUrl(String entered, String advertised, String twin)
             throws Exception {
         servers.put(twin, "a");
         List<Member> members = List.of(member("a", "localhost", advertised));
@@ -73,7 +73,7 @@ class MemberLocatorTest {
         "127.0.0.1:1, localhost:1, localhost:2, a, b, localhost:2, false",
         "127.0.0.1:1, 0.0.0.0:1, 0.0.0.0:1, a, b, 127.0.0.1:2, false"
     })
-    void usesLoopbackOrWildcardUrlOnlyOnSameMachineWithoutPortMapping(
+    void usesLoopbackOrWildcardUrlOnlyIfMembersShareHostAndPortsAreNotMapped(
             String entered, String a, String b, String peerA, String peerB, String server, boolean isUsed)
             throws Exception {
         servers.putAll(Map.of(entered, "a", server, "b"));
@@ -101,7 +101,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void mappingReplacesAdvertisedUrlsButNotEnteredAddress() throws Exception {
+    void addressMappingReplacesAdvertisedUrlsButNotEnteredAddress() throws Exception {
         servers.putAll(Map.of("here:1", "a", "here:2", "b", "here:3", "a", "b:1", "b"));
         Map<Endpoint, Endpoint> map = Map.of(
                 Endpoint.parse("localhost:1"), Endpoint.parse("here:3"),
@@ -115,7 +115,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void triesEveryUsableUrlAndThenOnlyTheOneThatWorks() throws Exception {
+    void triesEveryUsableUrlAndRemembersTheOneThatWorks() throws Exception {
         servers.putAll(Map.of("a:1", "a", "b:3", "b", "b:2", "c"));
         List<Member> members = List.of(
                 member("a", "a", "a:1"),
@@ -153,7 +153,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void ignoresAllAdvertisedUrlsIfOneReachesTwinCluster() throws Exception {
+    void ignoresAllAdvertisedUrlsIfOneReachesOtherClusterWithSameIds() throws Exception {
         servers.putAll(Map.of("tunnel:1", "a", "b:1", "b", "c:1", "c"));
         twins.add("b:1");
         List<Member> members = List.of(member("a", "a", "a:1"), member("b", "b", "b:1"), member("c", "c", "c:1"));

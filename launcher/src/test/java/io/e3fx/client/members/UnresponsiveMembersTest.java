@@ -69,7 +69,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void reportFromLeaderlessPeerDoesNotMarkUnprobedMemberDown() throws Exception {
+    void unprobedMemberIsNotMarkedDownByLeaderlessPeer() throws Exception {
         metrics = DISCONNECTED;
         assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(DOWN);
 
@@ -78,7 +78,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void infersConnectionFromE3fxLeaderHeartbeats() throws Exception {
+    void infersThatMemberIsConnectedFromLeaderHeartbeatMetrics() throws Exception {
         metrics = ROUND_TRIPS + "5\n";
         assertThat(poll(LEADER, "a").route().report()).isEqualTo(MemberRoute.Report.NONE);
 

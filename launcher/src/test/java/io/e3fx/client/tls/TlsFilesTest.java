@@ -140,7 +140,10 @@ class TlsFilesTest {
         }
     }
 
-    /** The server's TLS alert can be lost with the connection if the request arrives before the alert is read. */
+    /**
+     * A server that rejects a client certificate sends a TLS alert and disconnects. The alert can get lost, so the
+     * client may see only the disconnect.
+     */
     @Test
     void reportsTlsDisconnectAsPossibleCertificateRejection() throws Exception {
         SSLContext context = files("ca", "server", "server-key").context();
@@ -157,7 +160,10 @@ class TlsFilesTest {
         }
     }
 
-    /** Loops until the server socket is closed, because the client retries a GET. */
+    /**
+     * Accepts connections and closes each one after the TLS handshake, without responding. Loops until the server
+     * socket is closed, because the client retries a failed GET.
+     */
     private static Void shakeHandsAndHangUp(SSLServerSocket server) throws IOException {
         while (true) {
             try (SSLSocket socket = (SSLSocket) server.accept()) {

@@ -60,7 +60,10 @@ class RecordedResponsesTest {
         }
     }
 
-    /** Omits the responses to {@code noValueOnSuccess}, which the client never sends. */
+    /**
+     * Returns the recorded responses of the keys API. Omits the responses to requests with {@code noValueOnSuccess}, an
+     * option that the client never sends.
+     */
     private static List<Response> responses(String recording) throws IOException {
         List<Response> responses = new ArrayList<>();
         for (JsonObject conversation : read(recording).objects("cases")) {

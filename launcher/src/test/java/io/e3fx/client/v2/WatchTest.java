@@ -226,7 +226,8 @@ class WatchTest {
 
     @Test
     void distinguishesEndOfStreamFromBrokenConnection() throws Exception {
-        // Disconnect only once the client has the stream, because the JDK may report the error before the headers.
+        // The member must not disconnect until the client has opened both streams. Otherwise the JDK's HTTP client may
+        // report the disconnect before it delivers the headers.
         CountDownLatch bothOpen = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((request, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);

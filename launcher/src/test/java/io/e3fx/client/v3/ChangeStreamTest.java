@@ -86,7 +86,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void catchUpWithoutEventsFailsAsCompactedOnOlderEtcd() {
+    void catchUpWithoutEventsThrowsCompactedErrorOnOlderEtcd() {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RejectedException.class,

@@ -212,7 +212,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void selectionIsReadAtOneRevisionOrNotAtAll(Kind kind) throws Exception {
+    void walkReadsAllKeysAtOneRevisionOrFails(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(12_000, i -> "/export/" + i % 3000 + "/" + i);
         put(keys);
@@ -311,7 +311,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void watchBatchesChecksForEmptyDirectories(Kind kind) throws Exception {
+    void watchChecksForEmptyDirectoriesInBatches(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(100, "/locks/%02d/deep/owner"::formatted);
         put(keys);

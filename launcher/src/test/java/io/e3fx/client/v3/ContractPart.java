@@ -10,7 +10,10 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.v2.ErrorCode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** A group of tests of the {@link ClientContract}. Each test starts without v3 keys, leases or users, but with history. */
+/**
+ * A group of tests of the {@link ClientContract}. Each test starts without v3 keys, leases or users, but earlier
+ * revisions may remain in the history.
+ */
 interface ContractPart {
 
     Servers servers();

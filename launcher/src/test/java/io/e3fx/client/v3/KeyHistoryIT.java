@@ -143,7 +143,10 @@ class KeyHistoryIT {
                 .containsExactly("SET /step/a 1>2", "SET /step/a 2>3");
     }
 
-    /** etcd sends 1,000 revisions per response, each with the current revision in its header. */
+    /**
+     * etcd sends at most 1,000 revisions per watch response, but every header has the current revision. The client must
+     * not mistake the first response for the whole history.
+     */
     @Test
     void readsHistoryLongerThanOneWatchBatch() throws Exception {
         fill("/batch/a", 1_001, "");
@@ -261,7 +264,7 @@ class KeyHistoryIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void restrictedUserSeesReadableKeys() throws Exception {
+    void restrictedUserSeesHistoryOfReadableKeysOnly() throws Exception {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         long revision = set("/app/other", "3");

@@ -302,7 +302,8 @@ interface KeysContract extends ContractPart {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
-        // Add a key: before etcd 3.5.13, only a changed key count makes the client keep waiting for slow events.
+        // Add a key, so that the key count differs from the initial one. With etcd before 3.5.13, the client stops
+        // waiting for slow events if the count is unchanged.
         put(writer, "/large/last", "v");
         List<WriteEvent> history = new ArrayList<>();
         client.past(

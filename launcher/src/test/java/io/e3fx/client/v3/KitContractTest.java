@@ -76,7 +76,8 @@ class KitContractTest extends ClientContract {
         fill(connect(), "/paged", 3000, "v");
         List<String> requests = new ArrayList<>();
         assertThat(withValues(recording(requests), "/paged")).hasSize(3000);
-        // If the limit grew tenfold with each page, it would overflow on the eleventh page.
+        // Require more than ten pages, because a limit that wrongly grew tenfold with each page would overflow on the
+        // eleventh.
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)

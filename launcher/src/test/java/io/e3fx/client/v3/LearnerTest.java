@@ -16,7 +16,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A learner rejects requests with UNAVAILABLE up to etcd 3.5, and with FAILED_PRECONDITION since 3.6. */
+/**
+ * Tests failover from a learner, which rejects requests with UNAVAILABLE up to etcd 3.5, and with FAILED_PRECONDITION
+ * since 3.6.
+ */
 class LearnerTest {
 
     private static final ResponseHeader HEADER =

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Recursive v3 listings. */
+/** Contract tests for recursive v3 listings. */
 interface SubtreeContract extends ContractPart {
 
     @Test

@@ -46,7 +46,7 @@ final class AppScreen {
         robot.mouseRelease(InputEvent.BUTTON1_DOWN_MASK);
     }
 
-    /** Waits until the empty key tree has been read and offers to create a key, and the status is Live. */
+    /** Waits until the empty key tree shows its button for creating a key, and the connection status is Live. */
     void awaitEditableKeys() throws InterruptedException {
         awaitGreen(NEW_KEY_BUTTON);
         awaitGreen(LIVE_LIGHT);

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Times the commands that a user waits for, and writes their rows in docs/performance.md. The property {@code
- * e3fx.command} is the path of a built {@code e3fx} script, and {@code e3fx.baseline} that of a release to compare with.
- * The app is timed only on the screen that {@link AppScreen} requires.
+ * Times the commands that a user waits for, and writes the results to docs/performance.md. The property
+ * {@code e3fx.command} is the path of a built {@code e3fx} script, and {@code e3fx.baseline} that of a release to
+ * compare with. The app is timed only if the display meets the requirements of {@link AppScreen}.
  */
 @EnabledIfSystemProperty(named = "e3fx.command", matches = ".+")
 class CommandsBenchmark {
@@ -38,7 +38,7 @@ class CommandsBenchmark {
     @TempDir
     private Path folder;
 
-    /** The seconds of each round, by row and program. */
+    /** The measured durations in seconds, one per round, keyed by the row of the result table and then by program. */
     private final Map<String, Map<String, List<Double>>> seconds = new LinkedHashMap<>();
 
     @Test
@@ -73,7 +73,7 @@ class CommandsBenchmark {
                     .endpoints()
                     .getFirst();
             add("`e3fx ps`", e3fx, run(home, e3fx, "ps"));
-            // Send a gRPC request first, so that the timed request does not include the member's class loading.
+            // Warm up the member with a gRPC request, so that the timed request does not include its class loading.
             run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
             add(GET, e3fx, run(home, e3fx, "etcdctl", "--endpoints=" + member, "get", "foo"));
             run(home, e3fx, "down");

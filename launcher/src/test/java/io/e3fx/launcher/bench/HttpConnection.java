@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 final class HttpConnection implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 8192;
 
-    /** A read timeout, because a paused member never responds. It is longer than an election. */
+    /**
+     * The read timeout, which is needed because a paused member never responds. It is long enough for an election to
+     * finish.
+     */
     private static final int TIMEOUT_MILLIS = 2000;
 
     private final Socket socket;

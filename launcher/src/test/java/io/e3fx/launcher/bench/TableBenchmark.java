@@ -29,7 +29,7 @@ class TableBenchmark {
     private static final int ROUNDS = 3;
     private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofSeconds(2));
 
-    /** The warm-up per workload, which only the JVM needs. */
+    /** How long each workload runs against e3fx before it is measured, to warm up the JVM. etcd needs no warm-up. */
     private static final Duration WARM_UP = Duration.ofSeconds(9);
 
     private static final Duration IDLE = Duration.ofMinutes(2);
@@ -132,7 +132,8 @@ class TableBenchmark {
             MeasuredCluster ours = MeasuredCluster.find(api, pair.ours.endpoints(), ClientOptions.defaults());
             MeasuredCluster etcd = MeasuredCluster.find(api, pair.etcd.endpoints(), ClientOptions.defaults());
             for (Row row : rows) {
-                // Warm up with a separate instance, so that the measured run grants its own leases.
+                // Warm up with a separate MeasuredCluster, so that the measured run does not reuse the warm-up's
+                // leases.
                 MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints(), ClientOptions.defaults());
                 try (Generator load = warming.prepare(row.load, row.connections)) {
                     var _ = load.send(WARM_UP);

@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void detachedMembersOutliveUpCommandUntilMarkerIsDeleted() throws Exception {
+    void detachedMembersOutliveUpCommandUntilStayFileIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {
@@ -155,7 +155,10 @@ class DetachedIT {
                 .start();
     }
 
-    /** Asserts that the members serve the existing key, and that terminating {@code started} stops them all. */
+    /**
+     * Asserts that the members still serve the key {@code /kept}, and that terminating the {@code started} processes
+     * stops all members.
+     */
     private static void assertDataServed(V2Client client, List<Process> started, int children) throws Exception {
         List<ProcessHandle> members = List.of();
         try {

@@ -48,7 +48,7 @@ class JsonFieldsTest {
     }
 
     @Test
-    void allListingsSupportJson() {
+    void allListingCommandsSupportJson() {
         assertThat(listings()).containsExactlyInAnyOrder("ps", "status", "ls", "doctor");
     }
 

@@ -72,7 +72,7 @@ class MainTest {
     }
 
     @Test
-    void examplesFollowTheShell() {
+    void examplesUseSyntaxOfGivenShell() {
         assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379"), Shell.CMD, OperatingSystem.WINDOWS))
                 .startsWith("  set \"ETCDCTL_API=3\" & etcdctl put foo \"Hello foo\"")
                 .endsWith("  curl.exe -L http://127.0.0.1:2379/v2/members")

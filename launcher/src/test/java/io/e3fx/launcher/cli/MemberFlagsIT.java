@@ -44,7 +44,7 @@ class MemberFlagsIT {
     }
 
     @Test
-    void storesChangesAndRemovesFlags() throws Exception {
+    void memberFlagsCanBeStoredChangedAndRemoved() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         assertThat(up(
                                 "--member-flag=--quota-backend-bytes=1000000",

@@ -181,7 +181,7 @@ class StartScriptTest {
     }
 
     @Test
-    void deletesOldBuildsUnlessEjectedFilesUseThem() throws Exception {
+    void deletesOldBuildsUnlessEjectedClusterUsesThem() throws Exception {
         Path runs = script.resolveSibling("packaging/target/run");
         Path ejected = Files.createDirectories(runs.resolve("20250101000000-2"));
         Files.createFile(ejected.resolve("ejected"));
@@ -201,7 +201,10 @@ class StartScriptTest {
         assertThat(ejected).exists();
     }
 
-    /** macOS has a stub at {@code /usr/bin/java} even if no JDK is installed. */
+    /**
+     * macOS has a stub at {@code /usr/bin/java} even if no JDK is installed, so the script must not derive
+     * {@code JAVA_HOME} from that path.
+     */
     @Test
     void doesNotMistakeJavaStubForJdk() throws Exception {
         Path stubs = Files.createDirectories(folder.resolve("usr/bin"));
@@ -225,7 +228,7 @@ class StartScriptTest {
     }
 
     @Test
-    void usesSameClassPathAsTraining() throws Exception {
+    void usesClassPathThatAotCacheWasCreatedWith() throws Exception {
         Path app = lib.resolve("app").toRealPath();
         for (String name : List.of("app", "atlantafx", "B", "controlsfx", "dbus", "jna", "launcher")) {
             Files.createFile(app.resolve(name + "-1.jar"));
@@ -244,7 +247,7 @@ class StartScriptTest {
     }
 
     @Test
-    void portableScriptRunsOnlyCommandsWithoutMatchingJavaFx() throws Exception {
+    void portableScriptRunsCommandsButNotAppIfJavaFxIsMissing() throws Exception {
         Path portable = portableOnMac();
 
         assertThat(run(portable).err()).startsWith("e3fx: the app is not available for mac on aarch64");

@@ -86,7 +86,7 @@ class UpIT {
     }
 
     @Test
-    void runningUpRejectsSecondUpAndExitsAfterDown() throws Exception {
+    void upCommandRejectsSecondInstanceAndExitsOnDownCommand() throws Exception {
         awaitLine(SERVING);
         assertSecondUpIsRejectedInOneLine();
 
@@ -216,7 +216,7 @@ class UpIT {
 
     private ProcessBuilder builder() {
         ProcessBuilder builder = CommandProcess.builder(home, "up");
-        // The members must not inherit this variable.
+        // Set an etcd variable, to check that the members do not inherit it.
         builder.environment().put("ETCD_NAME", "other");
         return builder;
     }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What jetcd sees of each client fault, on one member. */
+/** Tests how each injected client fault appears to jetcd, on a cluster of one member. */
 @Timeout(300)
 class ClientFaultsIT {
     @TempDir
@@ -77,7 +77,7 @@ class ClientFaultsIT {
     }
 
     @Test
-    void writeIsAppliedWithoutResponse() throws Exception {
+    void writeIsAppliedAlthoughItsResponseIsLost() throws Exception {
         BlockingQueue<Object> events = watch("/lost/k");
         run("fault lose-responses --prefix /lost/ --for 1h");
         CompletableFuture<?> lost = put("/lost/k");
@@ -132,7 +132,7 @@ class ClientFaultsIT {
     }
 
     @Test
-    void evenAnUpToDateWatchIsCompacted() throws Exception {
+    void compactFaultCancelsEvenUpToDateWatch() throws Exception {
         BlockingQueue<Object> events = watch("/compacted");
         done(put("/compacted"));
         assertThat(events.take()).isEqualTo("/compacted");
@@ -178,7 +178,10 @@ class ClientFaultsIT {
         assertThat(run.status()).isEqualTo(status);
     }
 
-    /** The shell hands each command to this JVM, because starting a JVM for each would be slow. */
+    /**
+     * Runs the example from the docs in a shell. The shell relays each e3fx command to this JVM, because starting a JVM
+     * for each would be slow.
+     */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void documentedExamplePrintsItsBalances() throws Exception {
@@ -196,7 +199,7 @@ class ClientFaultsIT {
                 .start();
         Map<String, String> environment =
                 new HashMap<>(Map.of("E3FX_HOME", home.toString(), "ETCDCTL_ENDPOINTS", endpoint()));
-        // Loads the client's classes before the example's timeout applies.
+        // Warm up the client, so that class loading does not count against the timeout in the example.
         var _ = CommandRun.of(environment, "etcdctl", "get", "/balance");
         try (var commands = shell.inputReader();
                 var statuses = shell.outputWriter()) {
@@ -213,7 +216,10 @@ class ClientFaultsIT {
         assertThat(Files.readAllLines(home.resolve("printed"))).containsSubsequence("120", "FAILURE", "110");
     }
 
-    /** Returns the keys of the events, the errors, and "created" whenever the watch resumes. */
+    /**
+     * Watches the key. The returned queue receives each event's key, each error, and "created" whenever the watch
+     * resumes.
+     */
     private BlockingQueue<Object> watch(String key) throws InterruptedException {
         BlockingQueue<Object> events = new LinkedBlockingQueue<>();
         client.getWatchClient()

@@ -231,7 +231,7 @@ class JetcdIT {
                         Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
             done(client.getKVClient()
                     .put(key, bytes("1"), PutOption.builder().withLeaseId(lease).build()));
-            // jetcd renews the lease three times per TTL.
+            // jetcd renews three times per TTL, so after five renewals the lease has outlived its original TTL.
             await("the lease is renewed", TIMEOUT, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);
             assertThat(end).isNotDone();

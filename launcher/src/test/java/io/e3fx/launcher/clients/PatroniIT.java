@@ -42,7 +42,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clients")
 @Timeout(600)
 class PatroniIT {
-    /** The leader key expires up to 20 s after its holder dies; the rest allows for a slow machine. */
+    /**
+     * The time allowed for a failover: up to 20 s for Patroni's leader key to expire, plus a margin for a slow machine.
+     */
     private static final Duration FAILOVER_DEADLINE = Duration.ofSeconds(60);
 
     private static final Duration IDLE = Duration.ofSeconds(7);
@@ -77,8 +79,8 @@ class PatroniIT {
     }
 
     /**
-     * The member must send the event for the primary's expired lease at once. While Patroni is idle, no later event
-     * would push it to the replica.
+     * When the primary's lease expires, the member must send the watch event at once. If the event stayed buffered, the
+     * replica would not receive it, because an idle Patroni causes no later event to flush it.
      */
     @Test
     void idlePairFailsOverWithV3Api() throws Exception {
@@ -90,7 +92,8 @@ class PatroniIT {
     }
 
     /**
-     * Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each loop.
+     * Waits until no value has changed for several of Patroni's loops. Compares values rather than revisions, because
+     * the primary rewrites its status in each loop.
      */
     private void awaitIdle(Deployment deployment) throws Exception {
         Map<List<ByteString>, Long> firstSeenNanos = new HashMap<>();

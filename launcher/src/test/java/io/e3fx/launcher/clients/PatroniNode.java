@@ -66,9 +66,9 @@ final class PatroniNode implements AutoCloseable {
     /**
      * Configures a node without starting it.
      *
-     * @param name unique within the pair
+     * @param name unique within the Patroni cluster
      * @param folder a directory for this node only, owned by the given user
-     * @param section {@code etcd} for the v2 API, {@code etcd3} for the v3 API
+     * @param section the section of Patroni's configuration: {@code etcd} for the v2 API, {@code etcd3} for the v3 API
      */
     PatroniNode(
             String name,

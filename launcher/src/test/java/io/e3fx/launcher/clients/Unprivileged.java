@@ -24,8 +24,8 @@ record Unprivileged(Optional<String> user) {
     }
 
     /**
-     * Wraps a command to run as this user under the same PID. The process is signalled when the thread that started it
-     * dies, so even a killed test leaves nothing behind.
+     * Wraps a command so that it runs as this user, without an intermediate process. The process gets SIGTERM when the
+     * thread that started it dies, so even a killed test leaves nothing behind.
      */
     List<String> command(List<String> command) {
         List<String> all = new ArrayList<>(List.of("setpriv", "--pdeathsig=TERM"));

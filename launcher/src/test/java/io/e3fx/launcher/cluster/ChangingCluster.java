@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A cluster of member processes that can be added, moved and removed. Closing it stops them. */
+/** A cluster whose member processes can be added, removed and moved to other ports. Closing the cluster stops them. */
 public final class ChangingCluster implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("\"id\":\"([0-9a-f]+)\"");
 

@@ -53,7 +53,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void windowsFindsRoamingClustersUntilTheyAreMoved(@TempDir Path user) throws IOException {
+    void windowsUsesRoamingAppDataUntilItsClustersAreMoved(@TempDir Path user) throws IOException {
         Path roaming = Files.createDirectories(user.resolve("AppData/Roaming/e3fx"));
         Path local = Files.createDirectories(user.resolve("AppData/Local/e3fx"));
         assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, user).root())

@@ -89,7 +89,7 @@ class DetachedClusterTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs the sleep command")
-    void busyPortsOfDeadMemberBlockOnlyItsOwnStart() throws Exception {
+    void portConflictBlocksMemberStartButNotClusterShutdown() throws Exception {
         Process member = new ProcessBuilder("sleep", "60").start();
         MemberPorts taken = cluster.readStatus().layout().member("etcd2").ports();
         try (ServerSocket _ = listen(taken.clientPort());

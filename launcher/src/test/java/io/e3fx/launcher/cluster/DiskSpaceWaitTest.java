@@ -33,7 +33,7 @@ class DiskSpaceWaitTest {
     }
 
     @Test
-    void waitsForSpaceIfDiskWasTooFullToLogTheCause() {
+    void waitsForSpaceIfMemberExitsSilentlyOnFullDisk() {
         assertThat(waiting.onEvent(died("etcd2", 1), FULL, 0)).isTrue();
 
         assertThat(waiting.due(FULL, 10 * FIRST)).isEmpty();
@@ -42,7 +42,7 @@ class DiskSpaceWaitTest {
     }
 
     @Test
-    void ignoresKillsAndUnrelatedExits() {
+    void ignoresKillsAndExitsUnrelatedToDiskSpace() {
         assertThat(waiting.onEvent(died("etcd1", 1, "java.lang.OutOfMemoryError"), FREE, 0))
                 .isFalse();
         assertThat(waiting.onEvent(died("etcd2", 137), FULL, 0)).isFalse();

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs cat and echo")
 class ExtraFlagsTest {
     @Test
-    void returnsOutputOfCheck() throws Exception {
+    void returnsOutputOfFlagCheckProcess() throws Exception {
         assertThat(ExtraFlags.awaitOutput(new ProcessBuilder("echo", "a").start(), Duration.ofSeconds(30)))
                 .isEqualTo("a");
     }
 
     @Test
-    void killsCheckThatHangs() throws Exception {
+    void killsFlagCheckProcessOnTimeout() throws Exception {
         Process process = new ProcessBuilder("cat").start();
 
         assertThatThrownBy(() -> ExtraFlags.awaitOutput(process, Duration.ZERO)).hasMessageContaining("timed out");

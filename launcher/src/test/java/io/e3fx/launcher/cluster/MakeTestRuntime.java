@@ -24,12 +24,18 @@ public final class MakeTestRuntime {
             -XX:-AOTReplayTraining
             """;
 
-    /** A short training run, which only has to load the classes, because tests do not use the method profiles. */
+    /**
+     * The training run for the AOT cache. It is short because tests need only the cached classes, not the method
+     * profiles.
+     */
     private static final Training TRAINING = new Training(Duration.ofMillis(50));
 
     private MakeTestRuntime() {}
 
-    /** Fills the directory {@code e3fx.node.lib} from the packaged node in {@code args[0]}. Keeps a cache that is up to date. */
+    /**
+     * Copies the packaged node from the directory {@code args[0]} to the directory named by the system property
+     * {@code e3fx.node.lib}. Then builds the AOT cache, unless it is up to date.
+     */
     public static void main(String[] args) throws Exception {
         Path packaged = Path.of(args[0]);
         Path lib = Files.createDirectories(Path.of(System.getProperty("e3fx.node.lib")));
@@ -62,7 +68,10 @@ public final class MakeTestRuntime {
         }
     }
 
-    /** Writes the options file only if its content differs, because its modification time affects the cache's name. */
+    /**
+     * Writes the JVM options file only if its content has changed. The AOT cache's name depends on the file's
+     * modification time, so every write forces a new cache.
+     */
     private static void writeOptions(Path from, Path to) throws IOException {
         String options = Files.readString(from) + SHORT_LIFE;
         if (Files.notExists(to) || !Files.readString(to).equals(options)) {

@@ -27,7 +27,7 @@ class MemberListTest {
 
     @ParameterizedTest
     @CsvSource({"500, 500, 0, true", "500, 401, 30, true", "401, 401, 30, false"})
-    void reportsUnchangedMembershipOnlyIfNoOutcomeWasUnknown(
+    void reportsChangeAsNotAcceptedOnlyIfEveryAttemptWasRejected(
             int first, int later, int deadlineSeconds, boolean isUnknown) throws IOException {
         Class<?> expected = isUnknown ? ClusterException.class : MemberList.NotAcceptedException.class;
         try (FakeMember adding = failing(first, later);

@@ -50,7 +50,10 @@ final class MemberLoad implements AutoCloseable {
             return name;
         }
 
-        /** Returns the given indexes, from the start index on, for which no event was received. */
+        /**
+         * Returns those of {@code indexes} for which no event was received, ignoring any below the watcher's start
+         * index.
+         */
         List<Long> missing(Set<Long> indexes) {
             return indexes.stream()
                     .filter(index -> index >= fromIndex && !seen.contains(index))
@@ -127,7 +130,7 @@ final class MemberLoad implements AutoCloseable {
         }
     }
 
-    /** Opens a streaming watch on the member. The stream must not break. */
+    /** Opens a streaming watch on the member, and records a failure if the stream ends or breaks. */
     void streamThrough(ChangingCluster.ClusterNode member) {
         Watcher watcher = new Watcher("stream at " + member.name(), Long.MAX_VALUE);
         watchers.add(watcher);

@@ -83,7 +83,7 @@ public final class MemberProcesses implements AutoCloseable {
         return layout.members().stream().map(member -> member.endpoint().uri()).toList();
     }
 
-    /** Returns the client URLs, the leader's first. */
+    /** Returns the client URLs, starting with the leader's URL. */
     public List<URI> leaderFirst() throws Exception {
         try (V2Client client = new V2Client(layout.endpoints())) {
             Member leader = client.leader().value().orElseThrow();

@@ -54,18 +54,19 @@ class MemberStartIT {
         cluster.start();
         cluster.awaitReady(TIMEOUT);
 
-        // The addition was interrupted before the cluster had accepted the member.
+        // Simulate an addition that was interrupted before the cluster had accepted the member.
         cluster.put(joining);
         assertStartCompletesChange();
 
-        // The addition was interrupted after the member joined, so the quorum depends on that member.
+        // Simulate an addition that was interrupted after the member joined. The cluster has no quorum without that
+        // member.
         cluster.member("etcd2").stop(TIMEOUT);
         cluster.updateEntry(joining);
         assertStartCompletesChange();
     }
 
     @Test
-    void reportsChangeThatCannotBeCompleted() throws Exception {
+    void reportsMembershipChangeThatCannotBeCompleted() throws Exception {
         cluster.put(joining);
 
         startAndAwaitOutcome();

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the processes and the detached marker that an owner leaves behind. */
+/**
+ * Tests what happens to the member processes and the detached marker (the {@code stay} file) after their owner has
+ * exited.
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX commands")
 class OrphanedMembersTest {
 
@@ -113,7 +116,7 @@ class OrphanedMembersTest {
     }
 
     @Test
-    void failedStartLeavesAKilledClusterDetached() throws Exception {
+    void failedRestartOfKilledMemberKeepsDetachedMarker() throws Exception {
         files.markDetached();
         member.destroyForcibly().waitFor();
 

@@ -112,7 +112,7 @@ class RecordedDataIT {
 
     private static void assertIntact(MemberLayout member, String tree) throws Exception {
         try (V2Client client = new V2Client(List.of(member.endpoint()), ROOT)) {
-            // The leader deletes overdue keys on a timer.
+            // Wait for the overdue key to disappear, because the leader deletes expired keys only periodically.
             ClusterFixture.await(
                     "/app/soon has expired",
                     TIMEOUT,

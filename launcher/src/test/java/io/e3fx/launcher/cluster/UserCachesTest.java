@@ -16,7 +16,7 @@ class UserCachesTest {
     private Path folder;
 
     @Test
-    void retriesFailedTrainingOnlyLater() throws IOException {
+    void retriesFailedTrainingOnlyAfterDelay() throws IOException {
         UserCaches caches = install("a");
 
         assertThat(caches.claim(Instant.EPOCH)).isTrue();
@@ -26,7 +26,7 @@ class UserCachesTest {
     }
 
     @Test
-    void repeatsCompleteTrainingOnlyForAnotherBuild() throws IOException {
+    void repeatsFinishedTrainingOnlyIfBuildChanges() throws IOException {
         UserCaches caches = install("a");
         assertThat(caches.claim(Instant.EPOCH)).isTrue();
         caches.markComplete();

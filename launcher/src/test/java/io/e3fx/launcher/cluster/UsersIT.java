@@ -104,7 +104,10 @@ class UsersIT {
         return Base64.getEncoder().encodeToString(who.getBytes(UTF_8));
     }
 
-    /** Polls, because a member may apply a change shortly after another member has acknowledged it. */
+    /**
+     * Polls until the URL responds to the user with the given status, because a member may apply a change shortly after
+     * another member has acknowledged it.
+     */
     private void awaitStatus(URI url, String who, int status) throws Exception {
         ClusterFixture.await(
                 who + " is answered " + status + " by " + url,

@@ -23,7 +23,7 @@ final class GatewayBody {
 
     private final UnaryOperator<String> others;
 
-    /** In the lock and election services, names are bytes fields too. */
+    /** Whether {@code name} fields are base64-encoded too, as they are in the lock and election services. */
     private final boolean hasNames;
 
     private GatewayBody(UnaryOperator<String> bytes, UnaryOperator<String> others, String call) {
@@ -91,7 +91,10 @@ final class GatewayBody {
         return all;
     }
 
-    /** Restores the whitespace of the recorded bodies, because error messages refer to offsets in them. */
+    /**
+     * Adds a space after each JSON colon and comma, as in the requests that were recorded. The spacing must match,
+     * because the recorded error messages contain offsets into the body.
+     */
     private static String spaced(String compact) {
         StringBuilder spaced = new StringBuilder();
         boolean isInText = false;

@@ -67,7 +67,10 @@ final class GatewayComparison {
         header(name, expected instanceof JsonValue.Text(var text) ? text : "null", head);
     }
 
-    /** An expected value of {@code "null"} means that the header must be absent. */
+    /**
+     * Compares an HTTP header with its recording. An expected value of {@code "null"} means that the header must be
+     * absent.
+     */
     private void header(String name, String expected, Head head) {
         String got = head.value(name);
         if (!(expected.equals("null") ? got.isEmpty() : names.matches(expected, got))) {
@@ -156,8 +159,8 @@ final class GatewayComparison {
     }
 
     /**
-     * If the expected list starts with {@code <some>}, extra elements are allowed. Members and keys may be in any
-     * order.
+     * Compares a JSON array with its recording. If the expected list starts with {@code <some>}, extra elements are
+     * allowed. Members and keys may be in any order.
      */
     private void elements(String where, List<JsonValue> expected, List<JsonValue> got) {
         if (!expected.isEmpty() && expected.getFirst().equals(new JsonValue.Text("<some>"))) {
@@ -191,7 +194,10 @@ final class GatewayComparison {
         return inner.differences.isEmpty();
     }
 
-    /** The recording has only the revision, but the cluster ID, member ID and term are checked too. */
+    /**
+     * Checks a v3 response header. The recording has only the revision, but the cluster ID, member ID and term are
+     * checked too.
+     */
     private void header(String where, String revision, JsonValue got) {
         String expected = "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"
                 .formatted(names.expand("<cid>"), names.expand("<asked.id>"), names.expand(revision));

@@ -213,7 +213,7 @@ final class GatewayPlayer {
         names.startAt(Long.parseLong(header.text("revision", "0")));
     }
 
-    /** Removes the leases and the keys of a recording. */
+    /** Removes the leases and keys that replaying a recording has created. */
     private void clean() {
         leases.forEach(lease -> query("lease/revoke", "{\"ID\":\"" + lease + "\"}"));
         leases.clear();

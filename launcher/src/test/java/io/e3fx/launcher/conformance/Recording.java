@@ -51,7 +51,7 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
     /**
      * An HTTP request.
      *
-     * @param node 0, 1, 2, {@code leader} or {@code follower}
+     * @param node the member to send it to: 0, 1, 2, {@code leader} or {@code follower}
      * @param raw the literal request; if present, the method, target, body and headers are ignored
      */
     record Call(
@@ -82,7 +82,7 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
 
     record Sleep(Duration time) implements Step {}
 
-    /** Resets {@code <i>} to the current index. */
+    /** Resets the placeholder {@code <i>} to the current etcd index. */
     record Rebase(Map<String, String> headers) implements Step {}
 
     static List<Recording> all() {

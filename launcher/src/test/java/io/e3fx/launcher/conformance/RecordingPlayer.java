@@ -34,7 +34,7 @@ final class RecordingPlayer {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    /** The maximum number of repeated requests in flight. */
+    /** The number of concurrent requests when a recording repeats one request many times. */
     private static final int AT_ONCE = 16;
 
     private final List<URI> bases;

@@ -54,7 +54,7 @@ class RecordingsIT {
     }
 
     private MemberProcesses start(int size) throws Exception {
-        // The routes and recordings assume one leader throughout, so use a long election timeout.
+        // The replay assumes that the leader never changes, so use a long election timeout.
         clusters.add(MemberProcesses.start(folder.resolve("size-" + size), size, "--election-timeout=10000"));
         return clusters.getLast();
     }

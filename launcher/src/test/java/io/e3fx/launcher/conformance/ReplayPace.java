@@ -18,7 +18,7 @@ final class ReplayPace {
     private final LongSupplier nanoTime;
     private long waitedNanos;
 
-    /** Steps of a recording, which return their differences. */
+    /** Replays steps of a recording, and returns how the actual responses differ from the recorded ones. */
     @FunctionalInterface
     interface Steps {
         List<String> play() throws InterruptedException;

@@ -110,7 +110,10 @@ final class WireClient implements AutoCloseable {
         return bytes.toByteArray();
     }
 
-    /** Tolerates a failed write, because the server may respond and close before it has read the whole request. */
+    /**
+     * Sends the request. Tolerates a failed write, because the server may respond and close before it has read the
+     * whole request.
+     */
     private void write(byte[] request) throws IOException {
         try {
             socket.getOutputStream().write(request);
@@ -186,7 +189,10 @@ final class WireClient implements AutoCloseable {
         return octet;
     }
 
-    /** Reads the next chunk's size. First skips the previous chunk's CRLF, which may arrive only now. */
+    /**
+     * Reads the next chunk's size. First skips the CRLF that ends the previous chunk, because the server may delay that
+     * CRLF until the next chunk.
+     */
     private void nextChunk() throws IOException {
         if (insideChunks) {
             line();

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All four combinations of etcdctl or {@code e3fx ctl} with an etcd or e3fx member must behave the same. Each has a
- * fresh single-member cluster, so even the indexes are equal.
+ * Tests that etcdctl and {@code e3fx ctl} behave the same, against both an etcd member and an e3fx member. Each of the
+ * four combinations has a fresh single-member cluster, so even the indexes are equal.
  */
 @Tag("long")
 @Timeout(300)

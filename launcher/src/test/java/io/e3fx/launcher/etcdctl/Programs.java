@@ -48,7 +48,7 @@ final class Programs {
         return (words, environment, input) -> {
             Map<String, String> more = new HashMap<>(environment);
             more.put("ETCDCTL_API", "3");
-            // A timeout on a busy machine must not show up as a difference.
+            // Use a long timeout, so that a busy machine does not cause a difference between etcdctl and e3fx ctl.
             more.putIfAbsent("ETCDCTL_COMMAND_TIMEOUT", "30s");
             more.put("ETCDCTL_DIAL_TIMEOUT", more.get("ETCDCTL_COMMAND_TIMEOUT"));
             return program.start(words, more, input);

@@ -44,8 +44,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Makes {@link #hasWatch} ignore all existing connections, because the response to the last request of a program
-     * that has exited may still be in flight.
+     * Resets {@link #hasWatch} and makes it ignore all existing connections. Otherwise a late response to a program
+     * that has already exited could count as a new watch.
      */
     void forgetWatches() throws Exception {
         if (front.isClosed()) {

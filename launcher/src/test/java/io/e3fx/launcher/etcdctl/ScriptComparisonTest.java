@@ -84,7 +84,7 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void usageStepIgnoresHelpTextButRequiresSameStatusAndSomeOutput() {
+    void usageErrorMayDifferInTextButMustPrintSomething() {
         Script script = Script.parse("usage.txt", "etcdctl ls --nosuch # usage");
         List<ProgramOutcome> etcdctl = List.of(new ProgramOutcome(1, "Incorrect Usage: x\n", "x\n"));
 

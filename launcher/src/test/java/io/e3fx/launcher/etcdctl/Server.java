@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A cluster of one or three members, each of which advertises the URL of a relay. Scripts can use these variables:
+ * A cluster of one or three members. Clients reach each member through a {@code Relay}, which lets a test see when a
+ * watch has begun. Test scripts can use these variables:
  * <ul>
  * <li>{@code ENDPOINT}, {@code ADDRESS} (host and port), {@code PEER} and {@code ID}: the first member; the suffixes 2
  *     and 3 select the others
@@ -258,8 +259,8 @@ final class Server implements AutoCloseable {
     }
 
     /**
-     * Returns whether bootstrap is complete: there is a leader, all members have published, and the cluster version is
-     * set.
+     * Returns whether bootstrap is complete: there is a leader, all members have published their names, and the cluster
+     * version is set.
      */
     private boolean isReady() throws InterruptedException {
         try {

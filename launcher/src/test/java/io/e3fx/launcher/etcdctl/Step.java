@@ -18,7 +18,7 @@ sealed interface Step {
     enum Strictness {
         /** All output must match. */
         EXACT,
-        /** Standard error is compared only for being empty or not. */
+        /** The text on standard error may differ, but it must be empty either in both runs or in neither. */
         SOME_ERROR,
         /** e3fx must exit with the same status and print something; its help text differs from etcdctl's. */
         USAGE

@@ -39,7 +39,7 @@ class BaselineTest {
     }
 
     @Test
-    void rejectsUnmanagedVoter() {
+    void rejectsClusterWithVoterUnknownToLauncher() {
         assertThat(with(status("a", "a", 10, List.of("a", "b", "c", "d"), List.of()))
                         .blocker(Experiment.KILL_LEADER))
                 .contains(new Rejected(Reason.OTHER_VOTERS));

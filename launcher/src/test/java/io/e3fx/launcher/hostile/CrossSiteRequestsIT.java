@@ -223,7 +223,7 @@ class CrossSiteRequestsIT {
     }
 
     @Test
-    void servesOptionsRequestAndReadWithOnlyOriginHeaderLikeEtcd() throws Exception {
+    void servesPlainOptionsAndReadsThatOnlyAddOriginLikeEtcd() throws Exception {
         Response options = response(defaultMember, new Sent("OPTIONS", "/v2/keys", "", ""), own(defaultMember));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");

@@ -55,7 +55,10 @@ class FuzzIT {
     /** The allowed number of new threads, because the pools of Jetty and the JVM may still grow to their limits. */
     private static final long MORE_THREADS = 12;
 
-    /** Allows for the health check's connections, and for an additional log file after a snapshot. */
+    /**
+     * How many more file descriptors the member may hold after fuzzing. The margin covers the health check's
+     * connections and a new log file after a snapshot.
+     */
     private static final long MORE_DESCRIPTORS = 4;
 
     private static final int HALF_SENT = 2_000;

@@ -40,7 +40,7 @@ final class RequestGenerator {
         };
     }
 
-    /** Returns a request with a unique response, to detect responses that go to the wrong client. */
+    /** Returns a request whose expected response is unique, to detect responses that go to the wrong client. */
     private static FuzzedRequest plain(long number) {
         String request = "GET /v2/keys/none-" + number + " HTTP/1.1\r\nHost: x\r\n\r\n";
         String cause = "\"cause\":\"/none-" + number + "\"";
@@ -61,7 +61,10 @@ final class RequestGenerator {
         return new FuzzedRequest("well-formed", pieces(all.toString()), methods, "", CloseMode.HALF_CLOSED);
     }
 
-    /** Only the last request may close the connection, because data sent after it could truncate its response. */
+    /**
+     * Builds a request. Only the last request on a connection may ask to close it, because data sent after such a
+     * request could truncate the response.
+     */
     private String request(String method, boolean isLast) {
         StringBuilder request = new StringBuilder();
         String version = isLast && random.nextInt(20) == 0 ? "HTTP/1.0" : "HTTP/1.1";

@@ -99,7 +99,10 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
         return new String(bytes, ISO_8859_1).startsWith(text);
     }
 
-    /** Each HTTP/2 frame has a nine-byte header, whose first three bytes are the payload length. */
+    /**
+     * Whether the bytes consist of complete HTTP/2 frames. Each frame has a nine-byte header, whose first three bytes
+     * are the payload length.
+     */
     private static boolean hasOnlyCompleteFrames(byte[] bytes) {
         ByteBuffer left = ByteBuffer.wrap(bytes);
         while (left.remaining() >= 9) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the fuzzer's response checks, without which it would find nothing. */
+/** Tests the checks that the fuzzer applies to responses. A broken check would let the fuzzer miss bugs silently. */
 class ResponseCheckTest {
     private static final String JSON = "Content-Type: application/json\r\n";
     private static final String TEXT = "Content-Type: text/plain; charset=utf-8\r\n";

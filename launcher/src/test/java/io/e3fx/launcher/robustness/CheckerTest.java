@@ -42,7 +42,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each test changes a valid history. Times are in seconds, and each call takes one second. */
+/**
+ * Each test modifies a valid history of client calls and asserts which violations the checker reports. Times are in
+ * seconds, and each call takes one second.
+ */
 class CheckerTest {
     private static final long LEASE = 7;
     private static final long TTL = 10;
@@ -80,7 +83,7 @@ class CheckerTest {
     }
 
     @Test
-    void detectsGapInLog() {
+    void detectsGapInEventLog() {
         log.remove(event(X4));
         assertViolations(BROKEN_LOG);
     }

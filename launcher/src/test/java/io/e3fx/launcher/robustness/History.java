@@ -56,7 +56,10 @@ record History(
     /** The member cancelled the watch. The revision is 0 if the reason is not a compaction. */
     record Cancelled(long compactRevision) implements Notification {}
 
-    /** A request that shows whether a lease existed, or that may have revoked it. */
+    /**
+     * A lease request that matters to the checker: it shows whether the lease existed, or it may have revoked the
+     * lease.
+     */
     record LeaseCall(long lease, long startNanos, long endNanos, Kind kind, long ttlSeconds) {
         enum Kind {
             /** A grant or a renewal succeeded. */

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The keyspace at every revision of a log, and the sequential specification of requests. Immutable. */
+/**
+ * The reference model: holds the keyspace at every revision of an event log, and computes what a request should return
+ * and change. Immutable.
+ */
 final class Model {
     /** The revision of an empty store. */
     static final long FIRST_REVISION = 1;
@@ -49,7 +52,7 @@ final class Model {
         return List.copyOf(state(revision).values());
     }
 
-    /** The effect of a request on a store that is at this revision. */
+    /** Returns the effect of the request on the store as of the given revision. */
     Effect execute(Request request, long revision) {
         Execution execution = new Execution(revision);
         boolean succeeded = execution.run(request);

@@ -34,8 +34,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Sends requests to members, which are addressed by slot, and records the results. Never retries a request.
- * Thread-safe.
+ * Sends requests to members and records the results. A member is identified by its slot, an index from 0 to 2. Never
+ * retries a request. Thread-safe.
  */
 final class Recorder implements AutoCloseable {
     /** The request timeout. It is short, so that a paused or partitioned member keeps getting new requests. */
@@ -114,7 +114,10 @@ final class Recorder implements AutoCloseable {
         }
     }
 
-    /** Appends an entry of 2 KiB to the Raft log that changes no key and is not recorded. Returns whether it was acknowledged. */
+    /**
+     * Grows the Raft log by a 2 KiB entry, and returns whether it was acknowledged. The entry changes no key and is not
+     * recorded in the history.
+     */
     boolean padLog(int slot) {
         Request.Put neverApplied = new Request.Put("padding", "x".repeat(2048), Request.NO_LEASE);
         Request request = new Request.Txn("padding", Long.MAX_VALUE, List.of(neverApplied), List.of());

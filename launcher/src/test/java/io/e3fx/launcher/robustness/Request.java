@@ -16,6 +16,6 @@ sealed interface Request {
     /** Reads the keys with a prefix at the given revision, which may be {@link #LATEST}. */
     record Range(String prefix, long revision, boolean serializable) implements Request {}
 
-    /** Compares the mod revision of a key, which is 0 if the key does not exist. */
+    /** A transaction whose condition compares a key's mod revision, which is 0 if the key does not exist. */
     record Txn(String key, long modRevision, List<Request> success, List<Request> failure) implements Request {}
 }

@@ -28,11 +28,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects faults into three members under load and checks the history. The seed determines the faults and the clients' choices,
- * but not the timing. A failed run keeps the members' logs and data and the history.
+ * Injects faults into three members under load, and checks the recorded requests and responses. The seed determines the
+ * faults and the clients' choices, but not the timing. A failed run leaves its history and the members' logs and data
+ * on disk.
  */
 @Tag("long")
-@Timeout(value = 1, unit = TimeUnit.DAYS) // The duration is a parameter, and every wait has its own deadline.
+@Timeout(value = 1, unit = TimeUnit.DAYS) // No real limit: the duration is configurable and each wait times out.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class RobustnessIT {
     private final long seed = Long.getLong("e3fx.robustness.seed", new SplittableRandom().nextLong(1_000_000));
@@ -50,7 +51,7 @@ class RobustnessIT {
         STOP,
         PAUSE,
         PARTITION,
-        /** A partition that lasts until the member needs the leader's snapshot. */
+        /** A partition that lasts until the isolated member needs a snapshot to catch up. */
         LONG_PARTITION,
         WIPE,
         REPLACE,

@@ -3,23 +3,23 @@ package io.e3fx.launcher.robustness;
 /** A broken guarantee, with the evidence. */
 record Violation(Kind kind, String evidence) {
     enum Kind {
-        /** The log skips a revision or goes back. */
+        /** The event log skips a revision or goes back to an earlier one. */
         BROKEN_LOG,
-        /** An acknowledged write is not in the log at its revision. */
+        /** An acknowledged write is missing from the event log at its revision. */
         LOST_WRITE,
         /** No request explains a revision: a write was invented, applied twice, applied in part or applied after a rejection. */
         UNEXPLAINED_REVISION,
         /** A response differs from the model's response at the same revision. */
         WRONG_RESPONSE,
-        /** An operation is ordered before a revision that a client had seen when the operation started. */
+        /** An operation ran at an older revision than one that a client had already seen before it started. */
         STALE,
         /** A watch skipped, repeated, reordered, split or changed events. */
         WRONG_EVENTS,
-        /** A watch or a read failed although its revision was not compacted. */
+        /** A watch or a read failed with a compaction error, although its revision was not compacted. */
         FALSE_COMPACTION,
         LEASE_EXPIRED_EARLY,
         LEASE_NOT_EXPIRED,
-        /** Only some keys of a lease were deleted in one revision. */
+        /** The keys of a lease were not all deleted in the same revision. */
         LEASE_NOT_ATOMIC,
         /** A lease or one of its keys existed after the lease was gone. */
         LEASE_RESURRECTED,

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Watches a prefix from the first revision on and records all streams. It resumes after the last revision that it received, or at
- * the compacted revision. Thread-safe.
+ * Watches a prefix from the first revision on, and records what each watch stream delivers. A new stream resumes after
+ * the last revision received or, if that was compacted, at the compact revision. Thread-safe.
  */
 final class Watcher {
     private final Recorder recorder;

@@ -58,7 +58,7 @@ final class Wire {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** The end of the range of a prefix; all keys are ASCII. */
+    /** Returns the range end for a prefix. Appending 0x7f is enough, because all keys are ASCII. */
     static ByteString prefixEnd(String prefix) {
         return bytes(prefix + Character.toString(0x7f));
     }

@@ -104,7 +104,10 @@ final class Workload implements AutoCloseable {
         await("a compaction succeeds", TIMEOUT, () -> recorder.compact(slot, revision));
     }
 
-    /** Waits until every member has served a linearizable read, and records hashes that can be compared. */
+    /**
+     * Waits until every member has served a linearizable read, and records each member's keyspace hash at the same
+     * revision.
+     */
     void sampleMembers() throws Exception {
         await("all members return a hash of the same revisions", TIMEOUT, () -> {
             List<Optional<Long>> revisions =
@@ -140,7 +143,8 @@ final class Workload implements AutoCloseable {
             catchUp(watcher, revision);
             watcher.disconnect();
         }
-        // A write with an unknown outcome may still arrive, so the log is read last.
+        // Stop logWatcher last. A write with an unknown outcome may be applied late, and the event log must include
+        // every revision that the other watchers have seen.
         catchUp(logWatcher, watchers.stream().mapToLong(Watcher::revision).max().orElseThrow());
         logWatcher.disconnect();
         return history(List.copyOf(leases));

@@ -80,7 +80,8 @@ class TranscriptIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             cluster.start();
             cluster.awaitReady(ClusterFixture.TIMEOUT);
-            // Wait until the cluster version is set, because that write also consumes an index.
+            // Wait until the cluster version is set. Setting it consumes an etcd index, which would shift the indexes
+            // in the middle of the replay.
             Line version = new Line(WRITER, "GET", "/version", "", "");
             ClusterFixture.await(
                     "the cluster version",
@@ -91,7 +92,8 @@ class TranscriptIT {
             assertThat(first).isEqualTo(shifted(LINES.getFirst().response(), offset));
             for (Line line : LINES.subList(1, LINES.size())) {
                 String expected = shifted(line.response(), offset);
-                // A member may apply a write shortly after another member has acknowledged it.
+                // Retry reads, because the member that serves them may not yet have applied a write that another member
+                // acknowledged.
                 if (line.member() == READER) {
                     ClusterFixture.await(
                             line.path(),

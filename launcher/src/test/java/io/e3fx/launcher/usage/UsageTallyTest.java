@@ -71,7 +71,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void usesDefaultLimitForUnknownQuotaAndNoneIfDisabled() {
+    void unknownQuotaUsesDefaultLimitAndDisabledQuotaHasNoLimit() {
         Space lagging = Space.ofMember(100, 60, 70, true, OptionalLong.empty());
 
         assertThat(lagging.parts()).map(Space.Part::bytes).containsExactly(70L, 0L, 40L);

@@ -177,7 +177,8 @@ public final class AtomicFile implements Closeable {
                 rename.run();
                 return;
             } catch (FileSystemException e) {
-                // Java reports a Windows sharing violation as a plain FileSystemException.
+                // Retry only denied access and Windows sharing violations. Java reports a sharing violation as a plain
+                // FileSystemException.
                 if (!(e instanceof AccessDeniedException) && e.getClass() != FileSystemException.class) {
                     throw e;
                 }

@@ -13,7 +13,7 @@ import tools.jackson.core.util.JsonpCharacterEscapes;
 public enum JsonStyle {
     /** Escapes only the characters that JSON requires. */
     PLAIN,
-    /** Also escapes all non-ASCII characters. */
+    /** Escapes all non-ASCII characters, in addition to those that JSON requires. */
     ASCII,
     /** Escapes the same characters as Go's {@code json.Marshal}. */
     GO;

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Lowers the priority of a process and its children. On Unix its parent does that, on Windows the process itself. */
+/**
+ * Lowers the priority of a process and its children. On Unix the parent process sets the priority; on Windows the
+ * process sets its own.
+ */
 public final class LowPriority {
     private static final String NICE = "/usr/bin/nice";
     private static final long CURRENT_PROCESS = -1;

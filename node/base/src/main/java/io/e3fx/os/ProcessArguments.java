@@ -24,7 +24,8 @@ public final class ProcessArguments {
         if (!OperatingSystem.current().isWindows()) {
             return readable(List.of(arguments)).toArray(new String[0]);
         }
-        // Another program, such as a training run, may call the main method with arguments of its own.
+        // Use the command line only if it started this main class. Another program, such as an AOT training run, may
+        // call the main method with different arguments.
         String command = System.getProperty("sun.java.command", "");
         boolean isJar = command.startsWith(System.getProperty("java.class.path") + " ");
         if (!isJar && !command.startsWith(main.getName() + " ")) {
@@ -35,7 +36,10 @@ public final class ProcessArguments {
                 .toArray(new String[0]);
     }
 
-    /** Returns the words after the main class or jar, or after the program if that is a launcher made by jpackage. */
+    /**
+     * Returns the arguments in a Windows command line: the words after the main class or jar. For a jpackage launcher,
+     * they are the words after the executable.
+     */
     static List<String> ofWindows(String commandLine, String mainClass, boolean isPackaged, List<String> fallback) {
         List<String> words = WindowsCommandLine.split(commandLine);
         for (int i = 0; i < words.size(); i++) {
@@ -61,7 +65,7 @@ public final class ProcessArguments {
     }
 
     /**
-     * Returns as many trailing words of the command line as there are arguments, decoded as UTF-8.
+     * Returns the last {@code arguments.size()} words of the command line, decoded as UTF-8.
      *
      * @param commandLine NUL-terminated words, with one char per byte
      */

@@ -12,12 +12,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts a program that the user named. On Windows, Java alone finds only {@code .exe} files, drops the quotes inside an
- * argument, and lets cmd.exe interpret the arguments of a batch file.
+ * Starts a program that the user named. Works around three problems on Windows: Java finds only {@code .exe} files,
+ * drops the quotes inside an argument, and lets cmd.exe interpret the arguments of a batch file.
  */
 public final class UserCommand {
 
-    /** cmd.exe has no escape for a quoted percent sign, but does not expand one that comes from a variable. */
+    /**
+     * An environment variable that holds a literal percent sign for the arguments of batch files. cmd.exe cannot escape
+     * a percent sign inside quotes, but leaves it alone if it comes from a variable.
+     */
     private static final String PERCENT_VARIABLE = "E3FX_PERCENT";
 
     private UserCommand() {}
@@ -30,11 +33,14 @@ public final class UserCommand {
         return builder.start();
     }
 
-    /** Returns words that Java passes on unchanged, and adds the variables that they need to the environment. */
+    /**
+     * Rewrites a command for Windows so that its arguments reach the program unchanged. Adds any variables that the
+     * rewritten command needs to {@code environment}.
+     */
     static List<String> forWindows(List<String> command, Map<String, String> environment, Predicate<String> isFile)
             throws IOException {
         List<String> words = new ArrayList<>(command);
-        // Windows has no env program.
+        // Emulate a leading "env NAME=value", because Windows has no env program.
         if (words.size() > 2 && words.getFirst().equals("env") && !words.get(1).startsWith("-")) {
             words.removeFirst();
             while (words.size() > 1 && words.getFirst().matches("(?s)\\w+=.*")) {
@@ -46,9 +52,10 @@ public final class UserCommand {
         Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         variables.putAll(environment);
         String program = find(words.removeFirst().replace('/', '\\'), variables, isFile);
-        // Windows ignores dots and spaces at the end of a file name.
+        // The batch file pattern allows trailing dots and spaces, because Windows ignores them in a file name.
         if (!program.matches("(?i).*\\.(cmd|bat)[. ]*")) {
-            // Java quotes a word with spaces correctly. Needless quotes would change the meaning of "cmd /c a && b".
+            // Quote only words that contain a quote, because Java itself quotes words with spaces. Needless quotes
+            // would change the meaning of "cmd /c a && b".
             words.replaceAll(word -> word.contains("\"") ? WindowsCommandLine.quote(word) : word);
             words.addFirst(program);
             return words;
@@ -62,7 +69,7 @@ public final class UserCommand {
         return List.of(variables.getOrDefault("ComSpec", "cmd.exe"), "/d", "/v:off", "/s", "/c", '"' + line + '"');
     }
 
-    /** Searches as cmd.exe does. Returns the name itself if there is no such program. */
+    /** Finds a program's file the way cmd.exe does. Returns the name itself if there is no such program. */
     private static String find(String name, Map<String, String> variables, Predicate<String> isFile) {
         boolean isPath = name.contains("\\") || name.contains(":");
         String first = variables.containsKey("NoDefaultCurrentDirectoryInExePath") ? "" : ".;";
@@ -81,7 +88,10 @@ public final class UserCommand {
                 .orElse(name);
     }
 
-    /** Doubles inner quotes, so that cmd.exe sees all other characters as quoted, also after expanding {@code %*}. */
+    /**
+     * Quotes an argument for a batch file. Inner quotes are doubled, so that cmd.exe treats all other characters as
+     * quoted, even when the batch file passes the argument on with {@code %*}.
+     */
     private static String quoteForBatch(String word) {
         return word.matches("[\\w@+:./\\\\-]+")
                 ? word

@@ -9,7 +9,10 @@ import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Windows passes a program one string, which the program splits by the rules of Microsoft's C runtime. */
+/**
+ * Splits and quotes Windows command lines. Windows passes the arguments to a program as one string, which the program
+ * splits by the rules of Microsoft's C runtime.
+ */
 public final class WindowsCommandLine {
 
     private WindowsCommandLine() {}
@@ -45,7 +48,7 @@ public final class WindowsCommandLine {
             char c = line.charAt(at++);
             boolean isSeparator = !isQuoted && (c == ' ' || c == '\t');
             if (c == '"') {
-                // Before a quote, two backslashes stand for one, and an odd one escapes the quote.
+                // Before a quote, each pair of backslashes stands for one, and a leftover backslash escapes the quote.
                 word.setLength(word.length() - (backslashes + 1) / 2);
                 if (backslashes % 2 == 1) {
                     word.append(c);

@@ -15,12 +15,12 @@ final class Der {
 
     private static final byte[] VERSION_0 = {INTEGER, 1, 0};
 
-    /** OID 1.2.840.113549.1.1.1, followed by NULL parameters. */
+    /** The RSA algorithm identifier: OID 1.2.840.113549.1.1.1, followed by NULL parameters. */
     private static final byte[] RSA = {
         OBJECT_ID, 9, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 1, 1, 1, 5, 0
     };
 
-    /** OID 1.2.840.10045.2.1, which takes the curve as its parameter. */
+    /** The EC public key algorithm: OID 1.2.840.10045.2.1, which takes the curve as its parameter. */
     private static final byte[] EC = {OBJECT_ID, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1};
 
     private Der() {}

@@ -23,7 +23,8 @@ final class EncryptedKeys {
     /** Decrypts an encrypted PKCS #8 key and returns it as plain PKCS #8. */
     static byte[] pkcs8(byte[] der, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
-        // PBES2 names its algorithms only in the parameters.
+        // Older schemes are named after their cipher ("PBEWith..."). For PBES2, the name must be taken from the
+        // parameters.
         String name = info.getAlgName().startsWith("PBEWith")
                 ? info.getAlgName()
                 : info.getAlgParameters().toString();

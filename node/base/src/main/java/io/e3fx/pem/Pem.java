@@ -202,12 +202,12 @@ public final class Pem {
                 .orElseThrow(() -> invalid(path, "tls: failed to parse private key"));
     }
 
-    /** Atomically writes a file that only its owner can read. */
+    /** Atomically writes the private key to a PEM file that only its owner can read. */
     public static void writeKey(Path file, PrivateKey key) throws IOException {
         write(file, KEY, key.getEncoded());
     }
 
-    /** Atomically writes a file that only its owner can read. */
+    /** Atomically writes the certificate to a PEM file that only its owner can read. */
     public static void writeCertificate(Path file, byte[] der) throws IOException {
         write(file, CERTIFICATE, der);
     }
@@ -223,7 +223,8 @@ public final class Pem {
     }
 
     private static List<Block> blocks(Path path, byte[] bytes) throws IOException {
-        // The blocks are ASCII, and the comments around them may be in any encoding.
+        // Fall back to ISO-8859-1, which accepts any bytes. The PEM blocks are ASCII, but the comments around them may
+        // be in any encoding.
         String text = FileText.decode(bytes) instanceof FileText.Decoded(String decoded)
                 ? decoded
                 : new String(bytes, StandardCharsets.ISO_8859_1);

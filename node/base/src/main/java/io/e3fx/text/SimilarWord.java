@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 
 /** Suggests the intended name for a mistyped word, by prefix or by edit distance. */
 public final class SimilarWord {
-    /** A shorter prefix would match too many names. */
+    /** The minimum length of a word that is matched as a prefix. A shorter word would match too many names. */
     private static final int MIN_PREFIX_LENGTH = 3;
 
     /** The largest edit distance that counts as a typo. The limit is lower for short words. */

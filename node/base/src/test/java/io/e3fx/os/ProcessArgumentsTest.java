@@ -24,7 +24,7 @@ class ProcessArgumentsTest {
     }
 
     @Test
-    void ignoresTooShortCommandLine() {
+    void keepsArgumentsIfRawCommandLineHasTooFewWords() {
         List<String> arguments = List.of("\ufffd", "b");
 
         assertThat(ProcessArguments.last(bytes("x\0"), arguments)).isSameAs(arguments);

@@ -32,7 +32,7 @@ class UserCommandTest {
     }
 
     @Test
-    void searchesLikeCmd() throws IOException {
+    void findsProgramsAsWindowsCmdDoes() throws IOException {
         assertThat(command("gradlew")).endsWith("\".\\gradlew.BAT\"").isEqualTo(command("./gradlew"));
         environment.put("NoDefaultCurrentDirectoryInExePath", "1");
         assertThat(command("gradlew")).containsExactly("gradlew");
@@ -41,7 +41,7 @@ class UserCommandTest {
     }
 
     @Test
-    void keepsInnerQuotesAndAppliesAssignments() throws IOException {
+    void keepsInnerQuotesAndSetsEnvironmentVariables() throws IOException {
         assertThat(command("env", "A=b=c", "go", "x=\"y\"")).containsExactly("C:\\bin\\go.EXE", "\"x=\\\"y\\\"\"");
         assertThat(environment).containsEntry("A", "b=c");
     }

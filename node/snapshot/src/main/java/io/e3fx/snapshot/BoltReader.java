@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the B+ trees of a bbolt database. It never scans the pages sequentially, because unused pages hold deleted
- * values. Pages have no checksums, so every number is checked, and a walk reads no more bytes than the database has.
+ * values. Pages have no checksums, so the reader guards against corruption itself: it checks every number that it
+ * reads, and stops a walk that reads more bytes than the database has.
  */
 final class BoltReader {
     private static final int MAX_DEPTH = 32;

@@ -49,7 +49,7 @@ final class BoltWriter {
     private long pageCount = 2;
     private long rootPage;
 
-    /** Each bucket's pairs must be sorted by unsigned key. */
+    /** Creates a writer. Each bucket's pairs must be sorted by key, comparing bytes as unsigned. */
     BoltWriter(SortedMap<String, Iterable<Pair>> buckets) {
         this.buckets = new ArrayDeque<>(buckets.entrySet());
     }

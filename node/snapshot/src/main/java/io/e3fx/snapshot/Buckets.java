@@ -90,9 +90,9 @@ final class Buckets {
     }
 
     /**
-     * Decodes the small buckets.
+     * Decodes the snapshot's metadata, leases, users and roles.
      *
-     * @param rows the pairs of each bucket of {@link #INFO_BUCKETS}
+     * @param rows the key-value pairs of each bucket in {@link #INFO_BUCKETS}, by bucket name
      */
     static SnapshotInfo info(Map<String, List<Pair>> rows, long lastRowRevision) throws SnapshotException {
         List<Pair> meta = rows.getOrDefault(META, List.of());
@@ -180,7 +180,7 @@ final class Buckets {
         SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));
         buckets.put(KEY, () -> rows(changes.iterator()));
-        // Omit the storage version. etcd 3.6 treats a file that has a term but no storage version as a 3.5 file.
+        // No storage version is needed: etcd 3.6 reads a file that has a term but no storage version as a 3.5 file.
         List<Pair> meta = new ArrayList<>(List.of(
                 pair("consistent_index", bigEndian(info.raftIndex())), pair("term", bigEndian(info.raftTerm()))));
         if (info.compactedRevision() > 0) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class DatabaseFile implements Closeable {
     private static final int HASH_BYTES = 32;
 
-    /** etcd detects a trailing SHA-256 by taking the file length modulo this size. */
+    /** etcd detects that a file ends in a SHA-256 hash by taking the file length modulo this size. */
     private static final int SECTOR_BYTES = 512;
 
     static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;

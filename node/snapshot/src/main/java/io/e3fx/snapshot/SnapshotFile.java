@@ -147,7 +147,8 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * The writes that the database lacked when it was opened. Callers that show or copy its keys must warn about them.
+     * Returns whether etcd had accepted writes that were not yet in this database when it was opened. Callers that show
+     * or copy the keys must warn about such missing writes.
      */
     public LaterWrites laterWrites() {
         return laterWrites;
@@ -159,9 +160,9 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Visits the retained changes in order. The changes up to the compacted revision represent the state at that
-     * revision. Therefore a key's first change may have any version or be a deletion, and an unfinished compaction
-     * leaves older changes too.
+     * Visits the retained changes in order. Compaction removes a key's early history, so its first change may have any
+     * version or be a deletion. Together, the changes up to the compacted revision give the state at that revision. If
+     * a compaction is unfinished, they also include superseded changes.
      *
      * @throws SnapshotException if the file is corrupt
      */

@@ -137,7 +137,7 @@ public final class SnapshotIndex {
     }
 
     /**
-     * Reads the whole file once. The index is usable until the file is closed.
+     * Builds the index by reading the whole file once. The index is usable until the file is closed.
      *
      * @param maxBytes the memory that the index may take
      * @throws SnapshotException if the file is corrupt, or the index would need more memory
@@ -181,7 +181,10 @@ public final class SnapshotIndex {
                 .filter(Objects::nonNull);
     }
 
-    /** Counts the keys of {@link #range}. Needs no iteration at the current revision. */
+    /**
+     * Counts the keys that {@link #range} would return. At the current revision, uses precomputed counts instead of
+     * iterating.
+     */
     public long count(ByteString key, ByteString rangeEnd, long revision) {
         return revision >= file.info().revision()
                 ? Math.max(0, liveBefore[end(key, rangeEnd)] - liveBefore[position(key)])

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The bytes of a snapshot file that etcd can restore, encoded as they are read. Memory grows only by about 70 bytes for each
- * page. Not thread-safe.
+ * A stream of a snapshot file that etcd can restore. The pages are encoded on demand, so the stream needs only about 70
+ * bytes of memory per page. Not thread-safe.
  */
 public final class SnapshotStream extends InputStream {
     private final BoltWriter pages;
@@ -21,9 +21,11 @@ public final class SnapshotStream extends InputStream {
     private boolean isHashWritten;
 
     /**
-     * Encodes everything once up front, because the file header contains the page count.
+     * Creates a stream. Encodes everything once up front to count the pages, because the file header contains the page
+     * count.
      *
-     * @param info if its revision is higher than that of the last change, it must be compacted at that revision
+     * @param info the snapshot's metadata; if its revision is higher than that of the last change, its compact revision
+     *     must equal its revision
      * @param changes the retained history, ordered by revision and sub revision; iterated twice, and must not change in
      *     between
      */
@@ -34,7 +36,7 @@ public final class SnapshotStream extends InputStream {
     SnapshotStream(SortedMap<String, Iterable<Pair>> buckets) {
         var counted = new BoltWriter(buckets);
         while (counted.next().isPresent()) {
-            // Only the number of pages is needed.
+            // Discard the page: this first pass only counts the pages.
         }
         BoltMeta meta = counted.meta(2);
         pages = new BoltWriter(buckets);

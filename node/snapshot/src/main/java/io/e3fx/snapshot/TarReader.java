@@ -78,7 +78,7 @@ final class TarReader {
                 : number(field(header, 124, 12), 8);
     }
 
-    /** Returns -1 for an invalid number. */
+    /** Parses a number, or returns -1 if the text is not a valid number. */
     private static long number(String text, int radix) {
         try {
             return Long.parseLong("0" + text.strip(), radix);

@@ -35,7 +35,7 @@ final class Unpacking {
     /** The maximum unpacked size of an archive, including the files that are skipped. */
     static final long MAX_BYTES = 64L << 30;
 
-    /** The maximum preallocated space after the last page of a member's database. */
+    /** How much unused space a database file may have after its last page. etcd preallocates such space. */
     private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
 
     private static final String GZIP = "\u001f\u008b";
@@ -205,7 +205,10 @@ final class Unpacking {
         return head;
     }
 
-    /** Deletes the folder. On Windows, an open database remains until the next call or the end of the process. */
+    /**
+     * Deletes the temporary folder. Windows cannot delete a database that is still open, so that file remains until
+     * this method is called again or the process exits.
+     */
     synchronized void delete() {
         // Do not delete the folder twice: once it is gone, another user may create a link with its name.
         isDeleted = isDeleted || delete(folder.toFile());

@@ -35,8 +35,8 @@ final class WalReader {
             Set.of(4, 5, 6, 8, 9, 1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204);
 
     /**
-     * The number of a field that is set in every v2 request, whether or not the request is wrapped in an {@code
-     * InternalRaftRequest}.
+     * The protobuf field number that identifies a v2 request. Every v2 request sets this field, whether or not it is
+     * wrapped in an {@code InternalRaftRequest}.
      */
     private static final int V2_FIELD = 2;
 
@@ -95,8 +95,8 @@ final class WalReader {
             lastIndex = firstIndex(file) - 1;
             readFile(file);
         }
-        // A snapshot after the applied index may have come from the leader, and contain writes that both this database
-        // and the WAL lack.
+        // The WAL counts as incomplete if it records a Raft snapshot after the applied index. That snapshot may have
+        // come from the leader, with writes that both this database and the WAL lack.
         return first >= 0 && Math.max(lastIndex, snapshotIndex) >= appliedIndex && snapshotIndex <= appliedIndex;
     }
 

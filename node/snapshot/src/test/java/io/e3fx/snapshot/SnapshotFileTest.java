@@ -120,10 +120,10 @@ class SnapshotFileTest {
         }
     }
 
-    /** In this test, one change fills a leaf page, and 100 leaves fill a branch page. */
+    /** The counts lie at bbolt's page boundaries: one change fills a leaf page, and 100 leaves fill a branch page. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 100, 101, 201})
-    void writesTreesOfAnySize(int count) throws Exception {
+    void writesBoltTreesOfAnySize(int count) throws Exception {
         List<Change> changes = LongStream.range(2, 2 + count)
                 .mapToObj(revision -> KeyValue.newBuilder()
                         .setKey(text("k"))

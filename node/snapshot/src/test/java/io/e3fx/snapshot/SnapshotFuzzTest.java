@@ -55,7 +55,10 @@ class SnapshotFuzzTest {
         assertThat(isRejected(path)).isFalse();
     }
 
-    /** Returns a random number. Some results are valid page numbers, which produce cycles and shared pages. */
+    /**
+     * Returns a random number to write into the database. Some results are valid page numbers, so that the mutated file
+     * can have cycles and shared pages.
+     */
     private static int number(Random random, byte[] database) {
         return switch (random.nextInt(3)) {
             case 0 -> EDGE_VALUES[random.nextInt(EDGE_VALUES.length)];

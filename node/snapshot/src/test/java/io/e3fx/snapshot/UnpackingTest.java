@@ -36,7 +36,7 @@ class UnpackingTest {
     }
 
     @Test
-    void findsSnapshotByContent() throws Exception {
+    void findsSnapshotInArchiveRegardlessOfFileName() throws Exception {
         byte[] tar = tar(entry("README", '0', new byte[3]), entry("nightly", '0', snapshot));
         for (byte[] archive : List.of(zip("nightly", snapshot), tar, gzip(tar))) {
             assertThat(open(archive)).isEqualTo(new LaterWrites.None());
@@ -86,7 +86,7 @@ class UnpackingTest {
     }
 
     @Test
-    void opensAnyFolderOfDataDirectory() throws Exception {
+    void findsWalFromAnyFolderOfDataDirectory() throws Exception {
         Files.write(Files.createDirectories(folder.resolve("member/snap")).resolve("db"), database);
         Files.write(Files.createDirectories(folder.resolve("member/wal")).resolveSibling(WAL_NAME), WAL);
         for (String name : List.of("", "member", "member/snap", "member/wal", "member/wal/.")) {

@@ -43,7 +43,7 @@ class WalReaderTest {
     }
 
     @Test
-    void skipsReplacedEntries() throws Exception {
+    void skipsEntriesOverwrittenByLaterRecords() throws Exception {
         write(0, entry(1, PUT), entry(2, PUT), entry(3, PUT), entry(2, RANGE));
 
         assertThat(WalReader.laterWrites(database, 1)).isEqualTo(new LaterWrites.None());
@@ -58,7 +58,7 @@ class WalReaderTest {
     }
 
     @Test
-    void reportsUnknownIfWalDoesNotCoverDatabase() throws Exception {
+    void reportsUnknownIfWalDoesNotCoverAppliedIndex() throws Exception {
         assertThat(WalReader.laterWrites(database, 1)).isEqualTo(new LaterWrites.Unknown());
         write(5, entry(5, RANGE));
 

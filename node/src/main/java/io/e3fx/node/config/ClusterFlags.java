@@ -97,7 +97,7 @@ final class ClusterFlags {
             "CompactHashCheck",
             COMPACT_CHECK);
 
-    /** The feature gate that sets the default for all the gates above. */
+    /** The feature gate that sets the default for all other supported gates. */
     private static final String ALL_ALPHA = "AllAlpha";
 
     private ClusterFlags() {}

@@ -91,7 +91,10 @@ final class ConfigFile {
         }
     }
 
-    /** Looks up a flag by its section key, or by its full name as in etcd 3.0's sample file. */
+    /**
+     * Looks up a key of a TLS section. The flag's full name is accepted as a key too, because etcd 3.0's sample file
+     * uses full names.
+     */
     private Flag<?> flagIn(Map<String, Flag<?>> section, String key, Node at) throws ConfigException {
         Flag<?> flag = section.get(key);
         if (flag != null) {
@@ -148,7 +151,7 @@ final class ConfigFile {
 
     private String flagText(Flag<?> flag, String key, Node value) throws ConfigException {
         if (flag.treatment() instanceof OtherVersion) {
-            return ""; // The value is ignored, so any form is accepted.
+            return ""; // This flag's value is ignored, so any YAML type is accepted.
         }
         return switch (flag.type().form()) {
             case ONE -> text(value, key);
@@ -162,7 +165,8 @@ final class ConfigFile {
         if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
-        // In etcd, advertise-client-urls is optional in a file, but not on the command line or in the environment.
+        // Use the default, because etcd lets a file omit advertise-client-urls. On the command line and in the
+        // environment, listen-client-urls requires it.
         String advertised = Flags.ADVERTISE_CLIENT_URLS.defaultText();
         try {
             settings = settings.plus(Flags.ADVERTISE_CLIENT_URLS, advertised);

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The flag types. As constants of {@link FlagType} they would be recreated at every startup, because the AOT cache
- * cannot hold objects that an interface's static initializer creates.
+ * The flag types. They are not constants of the {@link FlagType} interface, because the AOT cache cannot hold objects
+ * that an interface's static initializer creates; they would be recreated at every startup.
  */
 final class FlagTypes {
     static final FlagType<String> TEXT = text -> text;

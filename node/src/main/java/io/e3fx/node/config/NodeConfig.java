@@ -240,9 +240,9 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         record Ignored() implements StandardInput {}
 
         /**
-         * The node exits, because its parent process is gone.
+         * The node exits when standard input closes, which means that its parent process is gone.
          *
-         * @param unless the node keeps running while this file exists
+         * @param unless a file that keeps the node running as long as it exists
          */
         record ExitOnClose(Optional<Path> unless) implements StandardInput {}
     }

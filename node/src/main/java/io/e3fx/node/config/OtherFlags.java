@@ -6,10 +6,11 @@ import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.util.List;
 
 /**
- * The etcd flags that have no effect here. Flags that enable discovery or proxy mode are rejected, so that users do not
- * rely on them. The others are accepted with a warning, so that existing command lines work. {@link OtherVersions} has
- * harmless flags that etcd 3.4 lacks. To implement a flag, move it to {@link Flags} and read it in
- * {@link ConfigAssembly}.
+ * The etcd flags that this server does not implement. Flags that enable discovery or proxy mode are rejected, so that
+ * users do not rely on them. The remaining flags are accepted with a warning, so that existing command lines work.
+ *
+ * <p>For harmless flags that etcd 3.4 lacks, see {@link OtherVersions}. To implement a flag, move it to {@link Flags}
+ * and read it in {@link ConfigAssembly}.
  */
 final class OtherFlags {
     private static final Treatment PEER_ADDRESS =

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Flags that etcd 3.4 lacks or ignores. They are accepted so that files and command lines written for other versions
- * work.
+ * The flags of other etcd versions, which etcd 3.4 lacks or ignores. e3fx accepts them so that configuration files and
+ * command lines written for those versions work.
  */
 final class OtherVersions {
     private static final String SWITCHES = """

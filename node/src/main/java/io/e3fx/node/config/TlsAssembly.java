@@ -79,7 +79,10 @@ final class TlsAssembly {
                 || (isGiven(settings.value(TlsFlags.CERT_FILE)) && isGiven(settings.value(TlsFlags.KEY_FILE)));
     }
 
-    /** The certificate that --auto-tls asks for; empty if no URL needs one, or if files are given. */
+    /**
+     * Returns the self-signed certificate for {@code --auto-tls}; empty if the flag is off, no URL uses TLS, or
+     * certificate files are configured.
+     */
     static Optional<SelfSignedCertificate> selfSignedForClients(
             FlagValues settings, Path dataDir, List<NodeUrl> listen) {
         boolean isWanted = settings.value(TlsFlags.AUTO_TLS)
@@ -88,7 +91,10 @@ final class TlsAssembly {
         return isWanted ? selfSigned(settings, dataDir.resolve("fixtures", "client"), listen) : Optional.empty();
     }
 
-    /** The certificate that --peer-auto-tls asks for; empty if no URL needs one, or if files are given. */
+    /**
+     * Returns the self-signed certificate for {@code --peer-auto-tls}; empty if the flag is off, no URL uses TLS, or
+     * certificate files are configured.
+     */
     static Optional<SelfSignedCertificate> selfSignedForPeers(FlagValues settings, Path dataDir, List<NodeUrl> listen) {
         boolean isWanted = settings.value(TlsFlags.PEER_AUTO_TLS)
                 && settings.isDefault(TlsFlags.PEER_CERT_FILE)

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The active faults in client traffic. An affected call waits for a <em>hold</em>, a future that completes when the call
- * may continue. A call that ends earlier must cancel its holds. Thread-safe and non-blocking.
+ * The active faults in client traffic. An affected call waits for a <em>hold</em>, a future that completes when the
+ * call may continue. A call that ends while it is waiting must cancel its holds. Thread-safe and non-blocking.
  */
 public final class ClientFaults {
     private record Timed(ClientFault fault, long endNanos) {}
@@ -137,7 +137,7 @@ public final class ClientFaults {
         Runnable release = () -> releaseUnless(hold, lasts);
         releases.add(release);
         var _ = hold.whenComplete((_, _) -> releases.remove(release));
-        // The fault may have ended before the hold was registered.
+        // Check once now, because the fault may have ended before the hold was registered.
         release.run();
         return hold;
     }

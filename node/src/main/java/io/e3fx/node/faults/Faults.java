@@ -15,7 +15,6 @@ public final class Faults {
     /** The maximum number of active faults; every message is checked against all of them. */
     public static final int MAX_ACTIVE = 64;
 
-    /** The maximum duration of a fault. */
     public static final Duration MAX_DURATION = Duration.ofHours(1);
 
     private record Timed(Fault fault, long endNanos) {}

@@ -14,9 +14,11 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks lease deadlines. A lease gets its full TTL, or its checkpointed remaining TTL, when it is first seen and
- * whenever a log entry restarts it. A process pause counts for at most {@link #MAX_GAP}: no client can renew a lease
- * while the machine sleeps, but the clock keeps running on some systems. Thread-safe.
+ * Tracks lease deadlines. A lease's timer starts when the lease is first seen, and whenever a log entry restarts it.
+ * The timer runs for the full TTL, or for the checkpointed remaining TTL. Thread-safe.
+ *
+ * <p>A process pause takes at most {@link #MAX_GAP} off a lease. On some systems the clock keeps running while the
+ * machine sleeps, although no client can renew its lease during that time.
  */
 final class Deadlines {
     /** The clock is read twice a second, so a gap longer than this means that the process was paused. */
@@ -28,7 +30,10 @@ final class Deadlines {
      */
     static final int MAX_BATCH_LEASES = 500;
 
-    /** A batch is closed once it reaches this many keys, because each key takes about 10 µs on the apply thread. */
+    /**
+     * A batch of expired leases ends once its leases have this many keys, because deleting each key takes about 10 µs
+     * on the apply thread.
+     */
     static final int MAX_BATCH_KEYS = 2000;
 
     private final LongSupplier nanoTime;
@@ -116,10 +121,10 @@ final class Deadlines {
     }
 
     /**
-     * Returns checkpoints for a batch of leases whose remaining TTL is at least {@code interval} below their last
-     * checkpoint, or below their full TTL if they have no checkpoint.
+     * Returns checkpoints for a batch of leases. A lease is included if its remaining TTL has fallen by at least
+     * {@code interval} from its last checkpoint, or from its full TTL if it has no checkpoint.
      *
-     * @param selected receives each lease's ID before that lease can be renewed again
+     * @param selected receives the ID of each included lease; no lease can be renewed during that call
      */
     synchronized List<V3Leases.Checkpoint> checkpoints(V3Leases leases, Duration interval, LongConsumer selected) {
         long now = now();
@@ -138,8 +143,8 @@ final class Deadlines {
     }
 
     /**
-     * Returns a lease's deadline, starting the timer if the lease is new or was restarted. A stale state never restarts
-     * a timer.
+     * Returns a lease's deadline, starting the timer if the lease is new or was restarted. If {@code leases} predates
+     * the timer's last start, the timer is left unchanged.
      */
     private Deadline current(V3Leases leases, V3Lease lease, long now) {
         Deadline known = byLease.get(lease.id());

@@ -40,9 +40,11 @@ public final class Lessor implements LeaseTimes {
     private volatile CompletableFuture<?> checkpointing = CompletableFuture.completedFuture(null);
 
     /**
-     * Maps each lease that this member has checkpointed to the number of its checkpoint proposal, which may still be
-     * pending. Proposals are made under this map's lock, so that they are submitted in the order of their numbers. A
-     * member's proposals are applied in order or not at all, so a checkpoint is never applied after the entry that
+     * Maps the ID of each lease that this member has checkpointed to the sequence number of the checkpoint proposal,
+     * which may still be pending.
+     *
+     * <p>Proposals that set or clear a checkpoint are submitted under this map's lock, which fixes their order. A
+     * member's proposals are applied in order or not at all, so a checkpoint is never applied after the proposal that
      * clears it.
      */
     private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
@@ -63,8 +65,8 @@ public final class Lessor implements LeaseTimes {
     }
 
     /**
-     * Proposes due lease restarts and expirations if this member is the leader. Must be called every 500 ms, never
-     * concurrently.
+     * If this member is the leader, proposes to restart the lease timers in a new term, and to revoke expired leases.
+     * Must be called every 500 ms, never concurrently.
      */
     public void tick() {
         Leadership leadership = consensus.leadership();
@@ -121,7 +123,8 @@ public final class Lessor implements LeaseTimes {
         proposed = propose(new V3Request.LeaseRestart()).thenAccept(committed -> {
             if (committed.applied().raftTerm() == newTerm) {
                 if (committed.outcome() instanceof V3Outcome.Rejected<?>) {
-                    // A CORRUPT alarm rejects the restart, but clients may have renewed leases on another leader.
+                    // A CORRUPT alarm has blocked the restart of the lease timers. Discard the old deadlines anyway,
+                    // because clients may have renewed their leases on another leader.
                     deadlines.clear();
                 }
                 term = newTerm;
@@ -165,7 +168,10 @@ public final class Lessor implements LeaseTimes {
         }
     }
 
-    /** Waits for the revocation: a lease must not be reported as gone while its keys are still visible. */
+    /**
+     * Waits until an expired lease has been revoked, because a lease must not be reported as gone while its keys are
+     * still visible.
+     */
     private CompletableFuture<Optional<Duration>> revoked(long id) {
         return proposed.thenCompose(
                 _ -> consensus.applied().state().v3().leases().byId().containsKey(id)
@@ -187,8 +193,8 @@ public final class Lessor implements LeaseTimes {
                         // An unchanged term proves that no newer leader exists.
                         applied.raftTerm() == term
                                 ? CompletableFuture.completedFuture(
-                                        // Use the latest state: the state returned by the barrier may lack checkpoints
-                                        // from earlier terms.
+                                        // Use the latest state, because the read barrier's state may lack lease
+                                        // checkpoints from earlier terms.
                                         consensus.applied().state().v3().leases())
                                 : CompletableFuture.failedFuture(
                                         new NotCommittedException("this member is not tracking lease TTLs")));

@@ -150,7 +150,7 @@ public final class EtcdSnapshots {
                             TreePSet.empty()));
         }
         boolean hasCheckpoints = leases.values().stream().anyMatch(lease -> lease.checkpointSeconds() > 0);
-        // If etcd had scheduled a compaction but not finished it, the sweep finishes it.
+        // Free all compacted versions, because etcd may have saved the snapshot before it finished a compaction.
         V3Store store = V3Store.restored(keyspace(log, info), new V3Leases(leases, leases.size(), 0), SpaceQuota.FREE)
                 .swept(Integer.MAX_VALUE);
         return new State(
@@ -167,7 +167,8 @@ public final class EtcdSnapshots {
         List<KeyValue> versions = new ArrayList<>();
         Set<KeyValue> overwritten = Collections.newSetFromMap(new IdentityHashMap<>());
         log.stream().sorted(Comparator.comparing(KeyValue::key)).forEachOrdered(version -> {
-            // In etcd, nested transactions can change a key twice in a revision. Only the last change is readable.
+            // In etcd, nested transactions can change a key twice in a revision. Keep only the last change, because
+            // only that one is readable.
             if (!versions.isEmpty()
                     && versions.getLast().modRevision() == version.modRevision()
                     && versions.getLast().key().equals(version.key())) {
@@ -204,7 +205,7 @@ public final class EtcdSnapshots {
         for (SnapshotInfo.Role role : auth.roles()) {
             TreePMap<KeyRange, V3Permission.Type> permissions = TreePMap.empty();
             for (Permission granted : role.permissions()) {
-                // etcd stores any number as a permission type; an unknown type grants nothing.
+                // Skip unknown permission types. etcd stores any number as a type, but an unknown one grants nothing.
                 if (granted.getPermType() != Permission.Type.UNRECOGNIZED) {
                     permissions = permissions.plus(
                             new KeyRange(copy(granted.getKey()), copy(granted.getRangeEnd())),

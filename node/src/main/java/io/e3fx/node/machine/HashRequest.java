@@ -6,10 +6,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks for the hash of the v3 keys. All healthy members that can compute it get the same result.
+ * A request for the hash of the v3 keys. All healthy members that can compute the hash get the same result.
  *
  * @param revision the newest revision included in the hash
- * @param compactedRevision the last compaction, on which the hash also depends
+ * @param compactedRevision the revision of the last compaction, on which the hash also depends
  */
 public record HashRequest(long revision, long compactedRevision) {
     /**

@@ -1,16 +1,16 @@
 package io.e3fx.node.machine;
 
 /**
- * The heap budget of a member. One share holds the keys. An equal share holds a second state: an old one retained by a
- * snapshot or slow reader, or a new one being loaded. The rest is for in-flight requests, the program and the garbage
- * collector.
+ * Divides a member's heap. One share holds the keys. An equal share is reserved for a second state: either an old one
+ * that a snapshot or slow reader still uses, or a new one being loaded. The rest is for in-flight requests, the program
+ * and the garbage collector.
  *
  * @param bytes the JVM's maximum heap size
  */
 public record Heap(long bytes) {
     /**
-     * Heap beyond this size goes to the keys at a higher rate (see {@link #keyCapacityBytes}), because the needs of the
-     * program and of in-flight requests hardly grow with the heap.
+     * The threshold above which a larger share of the heap goes to keys (see {@link #keyCapacityBytes}). The program
+     * and in-flight requests need hardly more memory in a larger heap.
      */
     private static final long SMALL_BYTES = 384L << 20;
 
@@ -35,7 +35,10 @@ public record Heap(long bytes) {
         return new Heap(Runtime.getRuntime().maxMemory());
     }
 
-    /** How many bytes of keys this member can hold: a quarter of the first 384 MiB and two fifths of the rest. */
+    /**
+     * Returns how many bytes of keys this member can hold: a quarter of the heap's first 384 MiB, plus two fifths of
+     * the rest.
+     */
     public long keyCapacityBytes() {
         return Math.min(bytes, SMALL_BYTES) / 4 + Math.max(0, bytes - SMALL_BYTES) / 5 * 2;
     }
@@ -66,8 +69,8 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that keys already accepted by the cluster fit in the heap. Up to half of the heap is safe, because the
-     * cluster rejects further growth once this member has published its capacity.
+     * Checks that the cluster's existing keys fit in the heap. They may take up to half of it, which exceeds the normal
+     * capacity. This is safe because the cluster rejects further growth once this member has published its capacity.
      *
      * @throws InsufficientHeapException with a one-line message if the keys do not fit
      */

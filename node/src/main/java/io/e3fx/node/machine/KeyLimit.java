@@ -20,7 +20,9 @@ import java.util.Optional;
  * @param smallest the member that determines the limit; empty until a member has published its capacity
  */
 record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
-    /** The limit until a member has published its capacity; fits in the smallest supported heap. */
+    /**
+     * The size limit that applies until a member has published its capacity. It fits in the smallest supported heap.
+     */
     private static final long DEFAULT_BYTES = 16L << 20;
 
     /** The v2 event history is limited to an eighth of the key limit. */

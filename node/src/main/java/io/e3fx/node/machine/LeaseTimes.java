@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface LeaseTimes {
     /**
-     * Resets a lease to its full TTL.
+     * Resets a lease to its full TTL. If the lease is being revoked, the future completes only after the revocation.
      *
-     * @return the TTL; empty if the lease does not exist, or once a revocation in progress has completed
+     * @return the TTL; empty if the lease does not exist or has been revoked
      */
     CompletableFuture<Optional<Duration>> renew(long lease);
 

@@ -1,6 +1,9 @@
 package io.e3fx.node.machine;
 
-/** The request is not possible now, and nothing was changed. The message is for the caller. */
+/**
+ * Thrown when the member cannot execute a request in its current state. Nothing was changed. The message is meant for
+ * the sender of the request.
+ */
 public final class NotPossibleException extends Exception {
     private static final long serialVersionUID = 1L;
 

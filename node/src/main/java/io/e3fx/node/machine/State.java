@@ -42,7 +42,10 @@ public record State(
 
     /** The v2 keyspace, users and roles, and write counters. */
     public record V2(V2Store store, Auth auth, WriteCounts counts) {
-        /** Advances the etcd index for writes outside the keyspace, each of which consumes an index. */
+        /**
+         * Advances the v2 index by {@code indexes} without changing any key. This accounts for writes of data that etcd
+         * stores as internal keys, such as members and users.
+         */
         V2 withIndexesConsumed(int indexes, WriteCounts next) {
             V2Store after = store;
             for (int i = 0; i < indexes; i++) {
@@ -71,7 +74,7 @@ public record State(
     }
 
     /**
-     * Returns the state of a new cluster. As in etcd, each initial member consumes an index (recorded case
+     * Returns the state of a new cluster. As in etcd, the v2 index advances once for each initial member (recorded case
      * seed-transcript).
      */
     public static State initial(Membership membership) {
@@ -218,7 +221,10 @@ public record State(
         };
     }
 
-    /** Consumes an index for each write that etcd would make, because etcd stores users and roles as keys. */
+    /**
+     * Applies a v2 auth change. Advances the v2 index once for each write that etcd would make, because etcd stores
+     * users and roles as v2 keys.
+     */
     private Transition<AuthOutcome> auth(V2AuthChange change) {
         Auth.Transition transition = KeyLimit.of(membership)
                 .checked(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
@@ -227,7 +233,10 @@ public record State(
         return new Transition<>(with(next), transition.outcome(), List.of());
     }
 
-    /** Consumes an index for each of {@code writes}, because etcd stores members as keys. */
+    /**
+     * Applies a membership change. Advances the v2 index once for each of {@code writes}, because etcd stores its
+     * members as v2 keys.
+     */
     private Transition<Optional<Membership.Problem>> members(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {

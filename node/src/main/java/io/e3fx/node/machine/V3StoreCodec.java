@@ -130,7 +130,8 @@ final class V3StoreCodec {
         int count = in.count();
         ByteString key = ByteString.EMPTY;
         for (int i = 0; i < count; i++) {
-            // The versions of a key share one key instance, as in the original store.
+            // A set flag means that this version has the same key as the previous one. Reuse that key object, as the
+            // store did before it was encoded.
             key = in.flag() ? key : in.byteString();
             versions.add(readVersion(in, key));
         }

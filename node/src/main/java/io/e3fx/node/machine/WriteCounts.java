@@ -8,9 +8,10 @@ import io.e3fx.node.v2.V2Event.Action;
 import java.util.EnumMap;
 
 /**
- * Replicated counts of successful and failed v2 writes since bootstrap, for {@code /v2/stats/store}. Mirrors etcd's
- * quirks: a change outside the keyspace counts as the key write that etcd uses for it, and some rejected writes count
- * as successful. Immutable.
+ * Replicated counts of successful and failed v2 writes since bootstrap, for {@code /v2/stats/store}. Immutable.
+ *
+ * <p>Two quirks of etcd are reproduced. Changes to auth and cluster data count as key writes, because etcd stores that
+ * data as keys. Some rejected writes count as successful.
  */
 public final class WriteCounts {
     public static final WriteCounts NONE = new WriteCounts(new EnumMap<>(Action.class));
@@ -55,7 +56,10 @@ public final class WriteCounts {
         return alsoAsSet ? next.with(Action.SET, next.succeeded(Action.SET), next.failed(Action.SET) + 1) : next;
     }
 
-    /** Counts an auth change as etcd's key writes: a create for each prerequisite key, then the change itself. */
+    /**
+     * Counts an auth change as the key writes that etcd would make, since etcd stores auth data as keys. These are one
+     * create for each internal key that must exist first, and one write for the change itself.
+     */
     WriteCounts changed(V2AuthChange change, Auth.Transition transition) {
         int writes = transition.indexesTaken();
         if (writes == 0 || transition.outcome() instanceof AuthOutcome.Rejected) {
@@ -82,7 +86,7 @@ public final class WriteCounts {
 
     WriteCounts with(Action action, long succeeded, long failed) {
         if (succeeded == 0 && failed == 0) {
-            return this; // Nothing changes: counts never decrease, so they are already zero.
+            return this; // Counts never decrease, so the stored counts are already zero.
         }
         EnumMap<Action, Tally> next = new EnumMap<>(tallies);
         next.put(action, new Tally(succeeded, failed));

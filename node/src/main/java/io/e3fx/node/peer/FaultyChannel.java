@@ -24,7 +24,7 @@ final class FaultyChannel {
      * Creates a channel.
      *
      * @param faults supplies the active fault, if any
-     * @param wire closed to make calls fail
+     * @param wire the underlying connection, which this channel closes to make calls fail
      */
     FaultyChannel(Supplier<Optional<Effect>> faults, PeerConnection wire) {
         this.faults = faults;
@@ -54,7 +54,8 @@ final class FaultyChannel {
             case Effect.Refuse() -> wire.close();
             case Effect.Delay(Duration by) -> {
                 if (hasDropped) {
-                    // As after a real partition, a connection that lost data is reset.
+                    // An earlier fault has dropped data on this connection. Reset the connection, as happens after a
+                    // real partition.
                     wire.close();
                 } else {
                     passLater(step, by);

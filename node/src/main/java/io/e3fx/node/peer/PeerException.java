@@ -9,7 +9,7 @@ public final class PeerException extends IOException {
 
     private final Reason reason;
 
-    /** What the caller knows about the call. */
+    /** Why the call failed, which tells the caller whether it may have been executed. */
     public enum Reason {
         /** The call was not sent, because there was no connection. */
         NOT_SENT(1),

@@ -38,7 +38,7 @@ public final class PeerLink implements AutoCloseable {
     private @Nullable Connection connection;
 
     private enum State {
-        /** Calls are queued. */
+        /** A connection attempt is in progress; calls are queued until it ends. */
         CONNECTING,
         CONNECTED,
         /** The last connection attempt failed; calls fail immediately. */
@@ -142,7 +142,8 @@ public final class PeerLink implements AutoCloseable {
                     hasResponded = true;
                 }
             } catch (IOException e) {
-                // A peer that accepts connections but never responds counts as unreachable.
+                // Reconnect at once only if the peer has responded on this connection. Otherwise it counts as
+                // unreachable.
                 lost(e, hasResponded);
             }
         }
@@ -206,8 +207,8 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Drops the connection and returns all pending calls. Must be atomic with the state change, or a concurrent call
-     * would never complete.
+     * Drops the connection, and removes and returns all pending calls. The caller must update {@code state} in the same
+     * synchronized block, or a concurrent call would never complete.
      */
     private List<CompletableFuture<byte[]>> takeCalls() {
         connection = null;
@@ -228,7 +229,10 @@ public final class PeerLink implements AutoCloseable {
         return new PeerException(Reason.NOT_SENT, "no connection to " + name + ": " + reasonText);
     }
 
-    /** Retries connecting immediately, because the peer has just called. New calls wait for the attempt. */
+    /**
+     * Retries a failed connection immediately. Use this when a call from the peer shows that it is up again. New calls
+     * wait for the attempt.
+     */
     synchronized void retryNow() {
         if (state == State.FAILING) {
             state = State.CONNECTING;

@@ -60,8 +60,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Records a URL from the Raft configuration, unless the member's URLs are known. They may be unknown if the member
-     * was removed before this process started.
+     * Records a member's URL from the Raft configuration, unless URLs are already known for that member. This fallback
+     * is needed for members that were removed before this process started.
      */
     public void remember(MemberId member, MemberUrl url) {
         var _ = urls.putIfAbsent(member, List.of(url));
@@ -104,7 +104,10 @@ public final class PeerNetwork implements AutoCloseable {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::reconnect);
     }
 
-    /** Reconnects immediately to a previously unreachable member that has just called. */
+    /**
+     * Reconnects to an unreachable member without waiting for the next retry. Used when a request has just arrived from
+     * that member.
+     */
     public void retryNow(MemberId member) {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::retryNow);
     }

@@ -119,7 +119,7 @@ public final class PeerServer implements AutoCloseable {
             } catch (IOException e) {
                 if (channel.isOpen()) {
                     LOG.warn("cannot accept a peer connection: {}", e.getMessage());
-                    // The process may be temporarily out of file descriptors.
+                    // Pause before retrying, because the process may be temporarily out of file descriptors.
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
             }

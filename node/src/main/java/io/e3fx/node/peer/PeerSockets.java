@@ -31,7 +31,7 @@ final class PeerSockets {
     /** "e3fx" followed by the peer protocol version. */
     private static final long GREETING = 0x65336678_00000004L;
 
-    /** The timeout for connecting and for the handshake, for which a busy member may need a second or two. */
+    /** The timeout for connecting and for the handshake. A busy member may need a second or two for the handshake. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final int BUFFER_BYTES = 1 << 18;
@@ -157,8 +157,8 @@ final class PeerSockets {
     }
 
     /**
-     * Returns the TLS context, which is rebuilt when one of the TLS files changes. Old sessions are then not resumed,
-     * so a revoked certificate is detected.
+     * Returns the TLS context, which is rebuilt when one of the TLS files changes. The new context does not resume old
+     * TLS sessions, so it detects a newly revoked certificate.
      */
     private SSLContext context(PeerTls peerTls) {
         TlsCredentials credentials = peerTls.credentials();

@@ -24,7 +24,7 @@ final class AppliedWaits {
         Object key = new Object();
         waiting.put(key, new Wait(raftIndex, result));
         var _ = result.whenComplete((_, _) -> waiting.remove(key));
-        // Check after registering, so that no update is missed.
+        // Check the current state only after registering the wait, so that an entry applied in between is not missed.
         reached(applied.get());
         return result;
     }

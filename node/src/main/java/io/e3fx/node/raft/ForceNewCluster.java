@@ -68,10 +68,11 @@ public final class ForceNewCluster {
     }
 
     /**
-     * Rewrites the data if requested or if a rewrite was interrupted. Must be called on every start.
+     * Converts the member's data into a single-member cluster if that is requested, or if an earlier conversion was
+     * interrupted. Must be called on every start.
      *
-     * @param isRequested whether the flag is set
-     * @return whether the data was rewritten
+     * @param isRequested whether {@code --force-new-cluster} is set
+     * @return whether the data was converted
      * @throws IOException with a one-line message for the user
      */
     public boolean run(boolean isRequested) throws IOException {

@@ -262,7 +262,7 @@ final class GroupCommit implements AutoCloseable {
         try {
             CompletableFuture.anyOf(current.completion, sender.send(bytes))
                     .get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
-            // The leader has applied the batch; this member will apply it shortly.
+            // The leader has applied the batch. Now wait until this member has applied it too.
             current.completion.get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
@@ -314,7 +314,7 @@ final class GroupCommit implements AutoCloseable {
             this.deadlineNanos = deadlineNanos;
         }
 
-        @SuppressWarnings("unchecked") // The outcome belongs to this command.
+        @SuppressWarnings("unchecked") // The cast is safe, because the outcome belongs to this command.
         void complete(Object outcome, Applied applied) {
             result.complete(new Committed<>((R) outcome, applied));
         }

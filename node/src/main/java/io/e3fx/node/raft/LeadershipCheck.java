@@ -34,7 +34,9 @@ final class LeadershipCheck {
         /** Whether the response comes from this voter and its registered data directory. */
         boolean isFrom(MemberId voter, Term response);
 
-        /** Runs {@code action} unless {@code proof} completes soon. */
+        /**
+         * Runs {@code action} if {@code proof}, the result of a leadership check, is not complete after a short delay.
+         */
         void ifSlow(CompletableFuture<?> proof, Runnable action);
     }
 

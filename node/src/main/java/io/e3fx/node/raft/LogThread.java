@@ -14,7 +14,10 @@ final class LogThread implements StateMachine.DataApi {
     private volatile @Nullable Thread thread;
     private volatile boolean isInterrupted;
 
-    /** Captures the log writer thread, which calls this before each fsync. The state machine has nothing to sync. */
+    /**
+     * Remembers the calling thread, which is Ratis's log writer: that thread calls this method before each fsync. The
+     * state machine itself has nothing to sync.
+     */
     @Override
     public CompletableFuture<Void> flush(long logIndex) {
         thread = Thread.currentThread();

@@ -98,7 +98,7 @@ final class QuorumReads implements LeadershipCheck.Peers {
         try {
             return provedIndex();
         } catch (RuntimeException e) {
-            // This member is starting or stopping.
+            // The call can throw while this member is starting or stopping.
             return CompletableFuture.failedFuture(e);
         }
     }

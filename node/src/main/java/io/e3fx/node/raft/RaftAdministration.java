@@ -34,7 +34,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * Thread-safe.
  */
 final class RaftAdministration implements Administration {
-    /** The maximum lag of a transfer target, because writes are blocked while it catches up. */
+    /** The maximum lag of the target of a leadership transfer. Writes are blocked while the target catches up. */
     private static final long MAX_ENTRIES_BEHIND = 1000;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -193,7 +193,10 @@ final class RaftAdministration implements Administration {
         }
     }
 
-    /** Succeeds if this member is no longer the leader, even if Ratis reported a failure during a slow election. */
+    /**
+     * Returns the result of a leadership transfer. The transfer counts as successful if this member is no longer the
+     * leader, because Ratis may report a failure when the election is merely slow.
+     */
     private static CompletableFuture<Void> transferred(RaftServer.Division division, RaftClientReply reply) {
         return reply.isSuccess() || !division.getInfo().isLeader()
                 ? CompletableFuture.completedFuture(null)

@@ -511,7 +511,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             senders.committed(batch.origin().member());
             if (!applied.state().membership().equals(membership)) {
                 membership = applied.state().membership();
-                // Send the commit index now, because a joining member may query any peer and this member may exit soon.
+                // Send the commit index to all followers now, so that they apply the membership change without waiting
+                // for a heartbeat. A joining member may ask any of them for the membership, and this member may exit
+                // soon.
                 senders.followers().forEach(senders::committed);
             }
         }

@@ -71,7 +71,10 @@ record RaftLimits(
         return Math.min(SEGMENT_BYTES, cachedBytes);
     }
 
-    /** Returns the maximum number of in-flight appends per follower, which together hold about twice the cache size. */
+    /**
+     * Returns the maximum number of in-flight appends per follower. It is chosen so that their total size is about
+     * twice that of the entry cache.
+     */
     int maxInFlightAppends() {
         return Math.clamp(2L * cachedBytes / entryBytes, 2, 8);
     }

@@ -43,7 +43,8 @@ final class RatisProperties {
 
     private static void log(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.log().toFile()));
-        // A metadata entry per commit costs a third of the throughput; LogSender sends the commit index instead.
+        // Disable Ratis's metadata entries, which record each commit in the log and cost a third of the throughput.
+        // LogSender sends the commit index instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // Do not let Ratis combine appends: a follower would acknowledge entries that it never received
         // (docs/ratis.md).
@@ -67,7 +68,8 @@ final class RatisProperties {
 
     private static void snapshots(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        // Past this threshold Ratis requests a snapshot after every entry; SnapshotSchedule decides when to take one.
+        // Keep the threshold low, so that SnapshotSchedule decides when to take a snapshot. Past the threshold, Ratis
+        // requests a snapshot after every entry.
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Math.min(100, storage.snapshotEntries()));
         // The state machine takes its own snapshot on shutdown, if that is worthwhile.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

@@ -74,7 +74,10 @@ final class ReplicatedState extends BaseStateMachine {
 
     /** Notified of applied batches and lifecycle events. Called on Ratis's threads; must not block. */
     interface Observer {
-        /** Called for every member's batches; {@code outcomes} is empty for a duplicate. */
+        /**
+         * Called for each applied batch, whichever member proposed it. {@code outcomes} is empty if the batch is a
+         * duplicate.
+         */
         void batchApplied(Batch batch, List<?> outcomes, Applied applied);
 
         void entryApplied(Duration took);

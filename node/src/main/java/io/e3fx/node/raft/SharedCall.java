@@ -71,9 +71,13 @@ final class SharedCall<T> {
         }
     }
 
-    /** Completes a round with its response and returns the next round, if any. */
+    /**
+     * Passes a response to its round, the future shared by all callers of one request. Returns the next round, or null
+     * if no caller is waiting.
+     */
     private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> response) {
-        // Complete first, so that a caller that immediately calls again joins the next round.
+        // Complete this round before taking the next one, so that a caller whose callback calls again can still join
+        // the next round.
         if (response.state() == Future.State.SUCCESS) {
             round.complete(response.resultNow());
         } else {

@@ -73,7 +73,8 @@ final class ShutdownTransfer {
     private void transferTo(MemberId voter, long deadlineNanos) throws InterruptedException {
         CompletableFuture<Void> transfer = administration.transferLeadership(voter);
         try {
-            // Keep checking the target: if it starts to shut down, Ratis would wait for its full timeout.
+            // Keep probing the target, and give up if it starts to shut down. Ratis itself would wait until the
+            // transfer times out.
             while (!completesSoon(transfer)) {
                 if (System.nanoTime() - deadlineNanos >= 0 || !keepsRunning(voter, deadlineNanos)) {
                     log.info("leadership transfer abandoned to={}", voter);

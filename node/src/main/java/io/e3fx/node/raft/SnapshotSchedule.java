@@ -15,7 +15,7 @@ final class SnapshotSchedule {
      */
     private static final long MIN_BYTES = 64L << 20;
 
-    /** Replaying fewer changes than this takes negligible time. */
+    /** The minimum number of changes for a snapshot on shutdown. Replaying fewer changes takes negligible time. */
     private static final long MIN_CHANGES_ON_STOP = 100;
 
     /** At startup, replaying one byte of log takes as long as loading this many bytes of snapshot. */

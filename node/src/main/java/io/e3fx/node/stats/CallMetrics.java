@@ -50,10 +50,10 @@ public final class CallMetrics {
     }
 
     /**
-     * The metrics of one method.
+     * Returns the metrics of one method.
      *
-     * @param type which side streams, such as {@code unary}
-     * @param path such as {@code /etcdserverpb.KV/Range}
+     * @param type the gRPC call type, such as {@code unary}
+     * @param path the method's path, such as {@code /etcdserverpb.KV/Range}
      */
     public Method of(String type, String path) {
         int end = path.lastIndexOf('/');

@@ -50,7 +50,7 @@ final class ClientActivity {
         }
     }
 
-    /** Counts a watch, and adds its keys to the reported list unless that is full. Returns whether they were added. */
+    /** Counts a watch, and adds its keys to the list of reported watches. Returns false if the list is full. */
     synchronized boolean addWatch(RecordedKeys keys) {
         watches++;
         return listedWatches.size() < MAX_LISTED_WATCHES && listedWatches.add(keys);

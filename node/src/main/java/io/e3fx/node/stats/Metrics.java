@@ -61,7 +61,6 @@ public final class Metrics {
         return http;
     }
 
-    /** Returns the metrics of v3 calls. */
     public CallMetrics calls() {
         return calls;
     }

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the key reads served by this member, excluding watches ({@code /v2/stats/store}). Continues from the counts of
- * its previous runs. Thread-safe.
+ * Counts the v2 key reads that this member serves, for {@code /v2/stats/store}. Watches are not counted. The totals
+ * include the member's previous runs. Thread-safe.
  */
 public final class ReadCounts {
     private final Reading before;

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records one request or stream for {@link ClientStats}. Counts are buffered until {@link #flush} or {@link #end},
- * because the user is not yet known when the call starts. Used serially, except for {@link #authenticated}.
+ * because the user is not yet known when the call starts. Only {@link #authenticated} may be called concurrently with
+ * other methods.
  */
 public final class RecordedCall {
     private final ClientStats stats;
@@ -23,7 +24,7 @@ public final class RecordedCall {
     long receivedBytes;
     long sentBytes;
 
-    /** The call's open watches, which keep their client from being evicted. */
+    /** The call's open watches. A client with open watches is not evicted from the statistics. */
     private static final class Watches {
         final ClientActivity client;
         final Map<Long, RecordedKeys> listed = new HashMap<>(2);
@@ -45,7 +46,10 @@ public final class RecordedCall {
         user = name;
     }
 
-    /** Sets the method and the keys. The supplier is called only for the few requests that are retained. */
+    /**
+     * Sets the call's method and keys. The keys are supplied lazily, because the statistics need them only for watches
+     * and a few sampled requests.
+     */
     public void describe(String name, Supplier<RecordedKeys> range) {
         method = name;
         keys = range;

@@ -94,7 +94,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** The identity that a starting member claims. */
     public interface IdentitySource {
-        /** The name on the command line. */
+        /** Returns the member name given on the command line. */
         String name();
 
         /**
@@ -210,7 +210,8 @@ public final class DataFolder implements AutoCloseable {
             return result.identity();
         }
         Identity identity = known.get();
-        // A member that joined later may reuse an initial member's name, so ignore the ID derived from its flags.
+        // Skip the ID check for a member that joined after bootstrap. It may reuse an initial member's name, so its
+        // flags may yield that member's ID.
         boolean belongsToOtherMember = source.memberId()
                 .filter(_ -> identity.joined().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))

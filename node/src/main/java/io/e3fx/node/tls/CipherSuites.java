@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/** The cipher suites that are offered. */
+/** Selects the TLS cipher suites that a member offers. */
 public final class CipherSuites {
     private CipherSuites() {}
 

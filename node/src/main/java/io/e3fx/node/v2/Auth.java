@@ -20,8 +20,8 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
     /** Whether auth is enabled, and whether it has ever been modified. */
     public enum Phase {
         /**
-         * Disabled and never modified. The first write consumes four extra indexes, because etcd creates its auth
-         * directories then.
+         * Auth is disabled and has never been modified. The first auth change advances the etcd index by an extra four,
+         * because etcd first creates its auth directories.
          */
         UNTOUCHED,
         DISABLED,
@@ -83,7 +83,10 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
                 .anyMatch(role -> role.allows(access));
     }
 
-    /** Whether the guest role allows an anonymous caller the access. The request's depth is ignored. */
+    /**
+     * Whether the guest role grants this access to an anonymous caller. A recursive request is checked as if it were
+     * not recursive.
+     */
     public boolean allowsGuest(AccessRequest access) {
         return role(V2Role.GUEST.name())
                 .filter(guest -> guest.allows(access.withoutDepth()))

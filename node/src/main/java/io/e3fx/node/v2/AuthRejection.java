@@ -1,8 +1,8 @@
 package io.e3fx.node.v2;
 
 /**
- * A v2 auth error with etcd's message (recorded cases auth-roles, auth-users). It is a normal, replicated result that
- * is sent to the client, never thrown.
+ * A v2 auth error. It is a normal, replicated result that is sent to the client, never thrown. Its message matches
+ * etcd's in the recorded cases {@code auth-roles} and {@code auth-users}.
  */
 public sealed interface AuthRejection {
     String message();

@@ -7,7 +7,7 @@ import org.pcollections.TreePSet;
 /**
  * An index of the nodes that have a TTL. Immutable.
  *
- * @param due earliest expiration first
+ * @param due the expiring keys, earliest expiration first
  * @param bytes the memory used by these entries
  */
 public record Expirations(TreePSet<ExpiringKey> due, long bytes) {

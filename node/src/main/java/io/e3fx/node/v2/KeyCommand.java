@@ -10,19 +10,19 @@ public sealed interface KeyCommand {
     /** Creates a node that must not exist yet ({@code prevExist=false}). */
     record Create(KeyPath key, Content content, Expiry expiry) implements KeyCommand {}
 
-    /** Creates a child of {@code directory} that is named by its index (POST). */
+    /** Creates a key in {@code directory}, using the etcd index of this write as the key's name (POST). */
     record CreateInOrder(KeyPath directory, Content content, Expiry expiry) implements KeyCommand {}
 
     /** Updates an existing node ({@code prevExist=true}). */
     record Update(KeyPath key, Content.FileContent content, Expiry expiry) implements KeyCommand {}
 
-    /** Changes a file if the condition holds. */
+    /** Updates a key, but not a directory, if the condition holds. */
     record CompareAndSwap(KeyPath key, V2Condition condition, Content.FileContent content, Expiry expiry)
             implements KeyCommand {}
 
     record Delete(KeyPath key, Deletion deletion) implements KeyCommand {}
 
-    /** Removes a file if the condition holds. */
+    /** Deletes a key, but not a directory, if the condition holds. */
     record CompareAndDelete(KeyPath key, V2Condition condition) implements KeyCommand {}
 
     /** Returns the action under which this write is counted in the statistics. */

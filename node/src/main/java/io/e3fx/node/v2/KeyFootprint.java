@@ -18,7 +18,7 @@ final class KeyFootprint {
     /** Bytes per {@link NodeImage}, excluding its key and value. */
     static final long IMAGE = 184;
 
-    /** Bytes per history event, excluding its images. */
+    /** Bytes per history event, excluding its {@code NodeImage} objects. */
     static final long EVENT = 96;
 
     private KeyFootprint() {}

@@ -23,9 +23,9 @@ public sealed interface V2AuthChange {
     }
 
     /**
-     * Creates a user. If the user exists, the request is an update if it names no roles, and is rejected otherwise.
+     * Creates a user. For an existing user, a request without roles is an update, and a request with roles is rejected.
      *
-     * @param password empty if missing or empty in the request, which is rejected for a new user
+     * @param password absent if the request's password is missing or empty; required for a new user
      */
     record PutUser(String name, Optional<V2PasswordHash> password, TextList roles) implements V2AuthChange {}
 

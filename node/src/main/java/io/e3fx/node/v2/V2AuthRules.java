@@ -173,7 +173,10 @@ final class V2AuthRules {
         return new Transition(auth, 0, new AuthOutcome.Rejected(rejection));
     }
 
-    /** Rejects a change but consumes the indexes of the initial writes, which etcd makes before it finds the error. */
+    /**
+     * Rejects a change that etcd rejects only after it has created its auth directories. If this is the first auth
+     * change, the etcd index therefore still advances.
+     */
     private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
         return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));
     }

@@ -36,7 +36,8 @@ public record V2Permissions(TextList read, TextList write) {
     }
 
     /**
-     * Whether the pattern covers the access. An empty pattern matches no key (etcd drops the connection in this case).
+     * Whether the pattern covers the access. An empty pattern matches no key here, whereas it makes etcd drop the
+     * connection.
      */
     private static boolean covers(String pattern, AccessRequest access) {
         if (pattern.endsWith("*")) {
@@ -51,7 +52,7 @@ public record V2Permissions(TextList read, TextList write) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
-    /** Adds patterns and sorts both lists. */
+    /** Adds the given patterns, unless one is already granted. The resulting read and write lists are sorted. */
     Changed grant(V2Permissions more) {
         TreeSet<String> reads = sorted(read);
         for (String pattern : more.read().texts()) {
@@ -68,7 +69,10 @@ public record V2Permissions(TextList read, TextList write) {
         return new Changed(of(reads, writes), Optional.empty());
     }
 
-    /** Removes patterns, ignoring missing ones, and sorts both lists. */
+    /**
+     * Returns these permissions without the given patterns, ignoring any that were not granted. The resulting read and
+     * write lists are sorted.
+     */
     V2Permissions revoke(V2Permissions fewer) {
         TreeSet<String> reads = sorted(read);
         fewer.read().texts().forEach(reads::remove);

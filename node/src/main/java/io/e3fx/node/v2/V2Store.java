@@ -22,7 +22,7 @@ import java.util.function.Function;
 public record V2Store(Directory root, Expirations expirations, EventHistory history) {
     public static final V2Store EMPTY = new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
 
-    /** The empty file that a refresh uses if the key did not exist. */
+    /** The empty file that stands in for the previous node when a TTL refresh targets a missing key. */
     private static final File NOTHING = new File(Bytes.EMPTY, 0, 0, Expiry.NEVER);
 
     /** Restores a keyspace from a snapshot, rebuilding the expirations from the tree. */
@@ -107,8 +107,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * Creates a node that must not exist yet, and any missing parents. A refresh creates an empty file and, because the
-     * file is new, notifies watchers.
+     * Creates a node that must not exist yet, and any missing parents. A request with {@code refresh=true} creates an
+     * empty file. Unlike other refreshes, it notifies watchers, because the file is new.
      */
     public KeyChange create(KeyPath path, Content content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
@@ -155,7 +155,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    /** Changes a file if {@code condition} holds for it. */
+    /** Changes a file (a v2 node with a value) if {@code condition} holds for it. */
     public KeyChange compareAndSwap(
             KeyPath path, V2Condition condition, Content.FileContent content, Expiry expiry, Instant now) {
         return ifHolds(path, condition, rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path), old -> {

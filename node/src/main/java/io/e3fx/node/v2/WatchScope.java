@@ -14,8 +14,8 @@ public record WatchScope(KeyPath key, Depth depth) {
     }
 
     /**
-     * Whether a historical event matches. Hidden keys are included (recorded case watch-hidden-history), and a
-     * directory removal matches every key that has its path as a string prefix (recorded case
+     * Whether a historical event matches this watch. Hidden keys are included (recorded case watch-hidden-history). A
+     * directory removal matches if the directory's path is a string prefix of the watched key (recorded case
      * watch-past-deleted-prefix).
      */
     boolean findsInHistory(V2Event event) {

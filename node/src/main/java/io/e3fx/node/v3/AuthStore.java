@@ -26,7 +26,7 @@ public record AuthStore(
         return Optional.ofNullable(users.get(name));
     }
 
-    /** Finds a role. The root role can be granted without being defined. */
+    /** Returns the role with this name, if it is defined. The root role may be undefined even though users have it. */
     public Optional<V3Role> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
@@ -70,12 +70,16 @@ public record AuthStore(
         return rejection.isPresent() ? new Transition(this, rejection) : V3AuthRules.apply(this, command);
     }
 
-    /** Authorizes a store request against the current leases; returns the error, or empty if it is allowed. */
+    /**
+     * Returns an error if {@code caller} may not make the request, and empty otherwise.
+     *
+     * @param leases the current leases, because access to a lease depends on the keys attached to it
+     */
     public Optional<V3Rejection> rejection(Caller caller, V3Request<?> request, V3Leases leases) {
         return isEnabled ? rejection(caller, RequiredPermission.of(request), leases) : Optional.empty();
     }
 
-    /** Checks that {@code caller} has a permission; returns the error, or empty if it does. */
+    /** Returns an error if {@code caller} lacks the required permission, and empty otherwise. */
     public Optional<V3Rejection> rejection(Caller caller, RequiredPermission required, V3Leases leases) {
         if (!isEnabled) {
             return Optional.empty();
@@ -92,7 +96,8 @@ public record AuthStore(
 
     private Optional<V3Rejection> rejection(
             V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
-        // As in etcd, only key requests need a current auth revision. Otherwise concurrent auth changes would fail.
+        // As in etcd, reject an outdated auth revision only for key requests. Auth changes increase that revision, so
+        // concurrent ones would make each other fail.
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }
@@ -139,7 +144,10 @@ public record AuthStore(
         };
     }
 
-    /** Tests the user's readable or writable ranges; for READWRITE, both must pass. */
+    /**
+     * Whether the ranges that the user may read or write, depending on {@code type}, satisfy {@code isEnough}. For
+     * READWRITE, both sets of ranges must satisfy it.
+     */
     private boolean isGranted(V3User user, V3Permission.Type type, Predicate<List<KeyRange>> isEnough) {
         return switch (type) {
             case READ, WRITE -> isEnough.test(granted(user, type));

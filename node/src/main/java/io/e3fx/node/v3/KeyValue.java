@@ -11,7 +11,7 @@ package io.e3fx.node.v3;
  */
 public record KeyValue(
         ByteString key, ByteString value, long createRevision, long modRevision, long version, long lease) {
-    /** The overhead per version, excluding its key, value and lease attachment. */
+    /** The memory overhead of one version, excluding its key, value and lease attachment. */
     private static final long OWN_BYTES = 128;
 
     private static final long LEASE_BYTES = 56;

@@ -120,8 +120,8 @@ public record Keyspace(
     }
 
     /**
-     * Returns the changes to {@code keys} in one revision, in order. A reader that requests consecutive revisions
-     * misses nothing and needs no queue.
+     * Returns the changes to {@code keys} in one revision, in order. A watcher can call this for each revision in turn,
+     * so it misses no event and needs no event queue.
      *
      * @throws IllegalArgumentException if {@code atRevision} is below the compacted revision
      */

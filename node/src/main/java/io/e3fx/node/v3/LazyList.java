@@ -36,7 +36,7 @@ public final class LazyList<E> extends AbstractList<E> {
         return size <= MAX_EAGER_SIZE ? elements.get().toList() : lazy(size, elements);
     }
 
-    /** Returns a list that is lazy regardless of its size, for large elements. */
+    /** Returns a list that is lazy even if it is short. Use it when each element is large. */
     public static <E> List<E> lazy(int size, Supplier<Stream<E>> elements) {
         return new LazyList<>(size, elements);
     }

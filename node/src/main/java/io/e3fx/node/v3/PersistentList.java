@@ -215,7 +215,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
             return first;
         }
 
-        /** Replaces one child without reading its siblings, each of which may be a cache miss. */
+        /** Replaces one child. Avoids reading its siblings, because each such read may miss the CPU cache. */
         Branch with(int child, Node replacement) {
             Node[] next = children.clone();
             next[child] = replacement;

@@ -39,7 +39,7 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
         return Math.max(lease.grant(), restart);
     }
 
-    /** Bytes per lease; attached keys are counted separately. */
+    /** The estimated memory use of one lease, excluding its attached keys. */
     private static final long LEASE_BYTES = 120;
 
     long bytes() {
@@ -65,8 +65,8 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     }
 
     /**
-     * Records a checkpoint. A non-zero checkpoint from an earlier {@link Run} is ignored, because a later leader may
-     * have renewed the lease.
+     * Records a lease's remaining TTL. A non-zero TTL is ignored if it was measured in an earlier {@link Run} of the
+     * lease's timer, because a new leader may have renewed the lease since.
      */
     V3Leases with(Checkpoint checkpoint) {
         V3Lease lease = byId.get(checkpoint.run().lease());

@@ -35,8 +35,8 @@ public sealed interface V3Request<R extends V3Response> {
     }
 
     /**
-     * Whether the request may grow the store, and so is rejected when the store is full. Deletions are exempt, although
-     * each adds a version.
+     * Whether the request may grow the store, and so is rejected when the store is full. Returns false for deletions,
+     * although they add tombstones.
      */
     default boolean needsSpace() {
         return switch (this) {
@@ -64,7 +64,7 @@ public sealed interface V3Request<R extends V3Response> {
      * @param revision the revision to read at; 0 or less for the current one
      * @param limit the maximum number of results; 0 or less for no limit
      * @param filter applied before the limit
-     * @param options {@link Option#KEYS_ONLY}, {@link Option#COUNT_ONLY}
+     * @param options any of {@link Option#KEYS_ONLY} and {@link Option#COUNT_ONLY}
      */
     record Range(KeyRange keys, long revision, long limit, Sort sort, RevisionFilter filter, Set<Option> options)
             implements Op<V3Response.Range> {
@@ -77,7 +77,7 @@ public sealed interface V3Request<R extends V3Response> {
      * Creates or updates a key.
      *
      * @param lease the lease to attach; 0 for none
-     * @param options {@link Option#PREV_KV}, {@link Option#IGNORE_VALUE}, {@link Option#IGNORE_LEASE}
+     * @param options any of {@link Option#PREV_KV}, {@link Option#IGNORE_VALUE} and {@link Option#IGNORE_LEASE}
      */
     record Put(ByteString key, ByteString value, long lease, Set<Option> options) implements Op<V3Response.Put> {
         public Put {
@@ -88,7 +88,7 @@ public sealed interface V3Request<R extends V3Response> {
     /**
      * Deletes the keys in a range, in key order.
      *
-     * @param options {@link Option#PREV_KV}
+     * @param options may contain {@link Option#PREV_KV}
      */
     record DeleteRange(KeyRange keys, Set<Option> options) implements Op<V3Response.DeleteRange> {
         public DeleteRange {
@@ -134,7 +134,8 @@ public sealed interface V3Request<R extends V3Response> {
     /**
      * Revokes expired leases, each in its own revision.
      *
-     * @param runs the expired timer runs; a lease whose timer has since been restarted is skipped
+     * @param runs the expired leases, each with the grant or restart that started its timer; a lease whose timer has
+     *     since been restarted is skipped
      */
     record LeaseExpire(List<V3Leases.Run> runs) implements V3Request<V3Response.Done> {
         public LeaseExpire {

@@ -42,6 +42,6 @@ public sealed interface V3Response {
         }
     }
 
-    /** A response that has only a revision. */
+    /** A response that carries only the revision for the header. */
     record Done(long revision) implements V3Response {}
 }

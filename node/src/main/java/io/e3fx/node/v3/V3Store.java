@@ -194,7 +194,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         }
         List<KeyValue> candidates = candidates(request, inRange);
         int size = first(request.limit(), candidates).size();
-        // A lazy result recomputes the lists above instead of keeping them in memory, because a transaction can have
+        // A large result is recomputed when it is read instead of being kept in memory, because a transaction can have
         // thousands of ranges.
         List<KeyValue> kvs = size <= LazyList.MAX_EAGER_SIZE
                 ? results(request, candidates).toList()

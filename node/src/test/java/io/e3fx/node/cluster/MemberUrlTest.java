@@ -85,7 +85,7 @@ class MemberUrlTest {
     }
 
     @Test
-    void constructorThrowsValidationMessage() {
+    void constructorRejectsInvalidUrlWithReason() {
         assertThatThrownBy(() -> new MemberUrl("http://etcd1"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("URL address does not have the form \"host:port\": http://etcd1");

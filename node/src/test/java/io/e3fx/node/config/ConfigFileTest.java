@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same files were tested with etcd 3.4.23; docs/etcd.md lists the differences. */
+/**
+ * Tests {@code --config-file}. The files in these tests were also tried with etcd 3.4.23; docs/etcd.md lists where it
+ * behaves differently.
+ */
 class ConfigFileTest {
     @TempDir
     private Path folder;
@@ -242,7 +245,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void ignoresFlagsAndVariablesWithOneWarning() throws Exception {
+    void configFileOverridesFlagsAndEnvironmentWithOneWarning() throws Exception {
         var run = run(
                 "name: x",
                 Map.of("ETCD_DATA_DIR", "/d", "ETCD_NAME", "y", "ETCD_NAM", "z", "HOME", "/"),
@@ -326,7 +329,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void rejectsConflictingSettingsLikeCommandLine() throws Exception {
+    void rejectsInvalidSettingsAsTheCommandLineDoes() throws Exception {
         assertThat(rejected("heartbeat-interval: 0").line())
                 .isEqualTo(
                         "error verifying flags, --heartbeat-interval must be >0 (set to 0ms). See 'e3fx node --help'.");

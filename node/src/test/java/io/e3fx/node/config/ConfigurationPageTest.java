@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Checks that docs/configuration.md lists the unsupported flags; {@link FlagsTest} checks the help for the others. */
+/**
+ * Checks that docs/configuration.md lists the unsupported flags. {@link FlagsTest} checks the help text of the
+ * supported flags.
+ */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/configuration.md");
 

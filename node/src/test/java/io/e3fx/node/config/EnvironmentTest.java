@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Messages and exit statuses match etcd 3.4.23; docs/etcd.md lists the differences. */
+/**
+ * Tests configuration by environment variables. Messages and exit statuses match etcd 3.4.23, except as listed in
+ * docs/etcd.md.
+ */
 class EnvironmentTest {
 
     @Test

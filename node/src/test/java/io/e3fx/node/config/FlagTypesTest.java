@@ -49,7 +49,7 @@ class FlagTypesTest {
     }
 
     @Test
-    void originsAreLowerCaseWithOrWithoutAPort() throws Exception {
+    void lowercasesOriginsAndAcceptsOptionalPort() throws Exception {
         assertThat(FlagTypes.ORIGINS.parse("HTTPS://A.example, http://[::1]:8080,http://localhost"))
                 .isEqualTo(List.of("https://a.example", "http://[::1]:8080", "http://localhost"));
         assertThat(FlagTypes.ORIGINS.parse("*")).containsExactly("*");

@@ -17,7 +17,7 @@ class FlagsTest {
     }
 
     @Test
-    void namesAreUniqueAndResolvable() {
+    void namesAreUniqueAndEachFlagIsFoundByName() {
         assertThat(Flags.ALL).extracting(Flag::name).doesNotHaveDuplicates();
         for (Flag<?> flag : Flags.ALL) {
             assertThat(Flags.named(flag.name()))

@@ -104,7 +104,7 @@ class InvocationTest {
                 "ETCD_DISCOVERY_TOKEN=token",
                 "ETCD_DISCOVERY_ENDPOINTS=http://discovery:2379"
             })
-    void toleratesVariableIgnoredByFirstRelease(String assignment) throws Exception {
+    void toleratesEnvironmentVariablesThatFirstReleaseIgnored(String assignment) throws Exception {
         String[] variable = assignment.split("=", 2);
         var words = List.of("--initial-cluster=default=http://localhost:2380");
 
@@ -240,7 +240,7 @@ class InvocationTest {
     }
 
     @Test
-    void lastOccurrenceWins() throws Exception {
+    void lastOccurrenceOfRepeatedFlagWins() throws Exception {
         assertThat(config("--name", "x", "--name", "y").name()).isEqualTo("y");
     }
 
@@ -305,14 +305,14 @@ class InvocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "0.0.0.0", "[::]", "[fe80::1]", "localhost"})
-    void listensOnLocalhostAndIpLiterals(String host) throws Exception {
+    void acceptsLocalhostAndIpLiteralsInListenUrls(String host) throws Exception {
         assertThat(config("--listen-peer-urls", "http://" + host + ":0").urls().listenPeer())
                 .extracting(NodeUrl::text)
                 .containsExactly("http://" + host + ":0");
     }
 
     @Test
-    void acceptsTimingsAtTheirLimits() throws Exception {
+    void acceptsMinimumAndMaximumRaftTimeouts() throws Exception {
         var shortest = config("--heartbeat-interval=1", "--election-timeout=5").cluster();
         var longest =
                 config("--heartbeat-interval=10000", "--election-timeout=50000").cluster();
@@ -353,7 +353,7 @@ class InvocationTest {
     }
 
     @Test
-    void debugOverridesLogLevelAndLogOutputsOverridesLogOutput() throws Exception {
+    void debugAndLogOutputsFlagsOverrideTheirAlternatives() throws Exception {
         assertThat(config("--debug", "--log-level=error").operation().logging().level())
                 .isEqualTo(LogLevel.DEBUG);
         assertThat(config("--log-output=stdout").operation().logging().outputs())

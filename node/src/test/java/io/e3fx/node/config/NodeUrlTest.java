@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeUrlTest {
 
     @Test
-    void schemeHostAndPortAreRead() throws Exception {
+    void parsesSchemeHostAndPort() throws Exception {
         assertThat(NodeUrl.parse("http://etcd1:2380")).isEqualTo(new NodeUrl(Scheme.HTTP, "etcd1", 2380));
         assertThat(NodeUrl.parse("https://[::1]:1")).isEqualTo(new NodeUrl(Scheme.HTTPS, "::1", 1));
         assertThat(NodeUrl.parse("unix://localhost:0")).isEqualTo(new NodeUrl(Scheme.UNIX, "localhost", 0));
@@ -69,7 +69,7 @@ class NodeUrlTest {
     }
 
     @Test
-    void rejectsAndEscapesControlCharacter() {
+    void rejectsControlCharacterAndEscapesItInMessage() {
         assertThatThrownBy(() -> NodeUrl.parse("http://h\n:1"))
                 .hasMessage("parse \"http://h\\n:1\": invalid control character in URL");
     }

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages and exit statuses match etcd 3.4.23, except for unsupported features. Arguments are separated by spaces. */
+/**
+ * Tests invalid command lines. Messages and exit statuses match etcd 3.4.23, except for unsupported features. In the
+ * test data, arguments are separated by spaces.
+ */
 class RejectedInvocationTest {
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Messages, exit statuses and flag precedence match etcd 3.4.23. */
+/** Tests the TLS flags. Messages, exit statuses and flag precedence match etcd 3.4.23. */
 class TlsAssemblyTest {
     private static final List<String> HTTPS = List.of(
             "--listen-client-urls=http://127.0.0.1:1,https://127.0.0.1:2", "--advertise-client-urls=https://h:2");
@@ -94,7 +94,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void warnsThatFilesAreIgnoredForHttp() throws Exception {
+    void warnsThatTlsFlagsAreIgnoredForHttpUrl() throws Exception {
         var run = run(Stream.of(
                 "--listen-client-urls=http://127.0.0.1:1",
                 "--advertise-client-urls=https://h:1",
@@ -109,7 +109,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void warnsAboutCertificateRulesWithoutClientAuth() throws Exception {
+    void warnsThatCrlAndHostnameFlagsNeedClientCertAuth() throws Exception {
         assertThat(run(Stream.of("--client-crl-file=r.pem", "--client-cert-allowed-hostname=h"))
                         .warnings())
                 .containsExactly(

@@ -18,7 +18,7 @@ class V3FlagsTest {
 
     @ParameterizedTest
     @CsvSource({"100, 100", "+5, 5", "007, 7", "9223372036854775807, 9223372036854775807"})
-    void parsesRevisionCount(String text, long count) throws Exception {
+    void parsesRetentionAsRevisionCount(String text, long count) throws Exception {
         assertThat(retention("revision", text)).isEqualTo(new Retention.Revisions(count));
     }
 
@@ -56,7 +56,7 @@ class V3FlagsTest {
 
     @ParameterizedTest
     @CsvSource({"0", "10485761", "33554432", "9223372036854775807"})
-    void anyRequestLimitIsAccepted(long bytes) throws Exception {
+    void acceptsAnyMaxRequestBytesValue(long bytes) throws Exception {
         assertThat(api("--max-request-bytes=" + bytes).maxRequestBytes()).isEqualTo(bytes);
     }
 

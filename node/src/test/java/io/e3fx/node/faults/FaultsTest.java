@@ -49,7 +49,7 @@ final class FaultsTest {
     }
 
     @Test
-    void refuseOverridesDropWhichOverridesSummedDelays() {
+    void delaysAddUpAndPrecedenceIsRefuseThenDropThenDelay() {
         faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
         faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
@@ -101,7 +101,7 @@ final class FaultsTest {
     }
 
     @Test
-    void clockAppliesSkewWithinLimit() {
+    void clockAppliesSkewAndRejectsExcessiveSkew() {
         Instant right = Instant.parse("2026-01-01T00:00:00Z");
         ShiftedClock clock = new ShiftedClock(InstantSource.fixed(right));
         assertThat(clock.instant()).isEqualTo(right);

@@ -137,7 +137,7 @@ class DeadlinesTest {
         deadlines.follow(store.leases());
     }
 
-    /** Advances the clock in small steps, so that the time does not count as a process pause. */
+    /** Advances the clock in small steps, because {@code Deadlines} treats a large jump as a process pause. */
     private void advance(Duration time) {
         long end = nanos + time.toNanos();
         while (end - nanos > 0) {

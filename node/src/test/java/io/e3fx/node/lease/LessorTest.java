@@ -74,7 +74,7 @@ class LessorTest {
     }
 
     @Test
-    void newLeaderRespondsOnlyAfterRestartingTimers() {
+    void newLeaderRenewsLeasesOnlyAfterRestartingTheirTimers() {
         Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
         assertThat(next.renew(1)).isCompletedExceptionally();
         next.tick();
@@ -160,7 +160,7 @@ class LessorTest {
     }
 
     @Test
-    void renewalClearsInheritedCheckpointEvenDuringAlarm() {
+    void renewalClearsPreviousLeadersCheckpointEvenDuringAlarm() {
         proposeCheckpoint();
         consensus.commit();
         Lessor next = successor();

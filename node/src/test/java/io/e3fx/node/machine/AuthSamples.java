@@ -18,7 +18,7 @@ final class AuthSamples {
         return new V2PasswordHash("$2a$10$%053d".formatted(number));
     }
 
-    /** Returns at least one change of each kind, with each kind of list. */
+    /** Returns at least one change of each kind. Together they cover absent, empty and non-empty lists. */
     static List<V2AuthChange> everyKindOfChange() {
         Optional<V2PasswordHash> password = Optional.of(hash(1));
         V2Permissions mixed = new V2Permissions(TextList.of("/a", "/b*"), TextList.of());

@@ -108,7 +108,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void writesFormatOneWherePossible() {
+    void usesDataFormatOneUnlessCommandNeedsNewerFormat() {
         Command<?> old = new Command.Expire(Instant.EPOCH);
         Command<?> raising = new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH);
         Origin origin = new Origin(new MemberId(1), 1);
@@ -124,7 +124,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void learnerLimitAndCheckpointsUseFormatThree() {
+    void learnerLimitAndLeaseCheckpointsUseDataFormatThree() {
         var checkpoint = new V3Leases.Checkpoint(new V3Leases.Run(-7, 2), 60);
         for (Command<?> command : List.<Command<?>>of(
                 new Command.AddLearner(new MemberId(-1), List.of(new MemberUrl("http://h:1")), 2, Instant.EPOCH),
@@ -195,7 +195,7 @@ class BatchCodecTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void mutatedBytesDecodeOrReportCorruption(long seed) {
+    void mutatedBytesAreDecodedOrReportedAsCorrupt(long seed) {
         Random random = new Random(seed);
         byte[] whole = BatchCodec.encode(allCommands());
         for (int round = 0; round < 1000; round++) {
@@ -209,7 +209,7 @@ class BatchCodecTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void randomBytesDecodeOrReportCorruption(long seed) {
+    void randomBytesAreDecodedOrReportedAsCorrupt(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 1000; round++) {
             byte[] bytes = new byte[random.nextInt(40)];

@@ -33,7 +33,7 @@ class HeapTest {
     }
 
     @Test
-    void rejectsKeysAboveHalfOfHeapAndSuggestsRemedy() {
+    void rejectsKeyspaceLargerThanHalfOfHeapAndSuggestsLargerHeap() {
         assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
                 .isInstanceOf(InsufficientHeapException.class)

@@ -80,7 +80,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void defaultsToSixteenMebibytesUntilCapacityIsPublished() {
+    void limitIsSixteenMebibytesUntilAMemberPublishesItsCapacity() {
         State state = State.initial(THREE);
         int max = (16 << 20) - (int) (EMPTY_BYTES + NODE + 1);
 
@@ -106,7 +106,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void oversizedKeyspaceCanShrinkInSteps() {
+    void keyspaceOverLimitAcceptsShrinkingWriteButNotGrowingWrite() {
         State over = full().apply(publish(1, 1)).next();
 
         State shorter = done(over, set("/a", VALUE.substring(1)));
@@ -128,7 +128,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void fullKeyspaceStillAcceptsClusterChanges() {
+    void fullKeyspaceStillAcceptsMemberAttributesAndClusterVersion() {
         State full = full();
 
         State next = full.apply(publish(2, EMPTY_BYTES + ENTRY)).next();
@@ -149,7 +149,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void restoredStateEnforcesSameLimit() {
+    void stateRestoredFromSnapshotEnforcesSameLimit() {
         State full = full();
         State restored = restore(snapshot(full)).state();
 

@@ -72,7 +72,9 @@ class ReplayTest {
         assertThat(snapshot(often)).containsExactly(snapshot(once));
     }
 
-    /** The run is long enough to truncate the event history and to reach the key limit. */
+    /**
+     * The log is long enough for the v2 event history to be truncated, and for writes to be rejected for lack of space.
+     */
     @ParameterizedTest
     @ValueSource(longs = 8)
     void truncatesLongHistoryDeterministically(long seed) {

@@ -92,7 +92,7 @@ final class Samples {
                 new Command.Barrier(NOW));
     }
 
-    /** Batches of two members with random commands, in the order of the log. */
+    /** Returns batches of random commands, proposed by two members, in log order. */
     static List<Batch> randomBatches(Random random, int count) {
         List<Batch> batches = new ArrayList<>();
         Instant now = NOW;

@@ -115,7 +115,7 @@ class StateTest {
     }
 
     @Test
-    void rejectsPublicationByNonMember() {
+    void rejectsPublishCommandFromNonMember() {
         State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(publish(new MemberId(1), "x", "h:1"));
@@ -226,7 +226,7 @@ class StateTest {
     }
 
     @Test
-    void clusterChangesCountTowardHistoryCapacity() {
+    void memberUpdatesCountTowardV2HistoryLimit() {
         State state = State.initial(ONE);
         state = state.apply(set("/a", "1")).next();
         for (int i = 0; i < 999; i++) {

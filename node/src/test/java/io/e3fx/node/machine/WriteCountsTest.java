@@ -55,7 +55,7 @@ class WriteCountsTest {
     }
 
     @Test
-    void countsPublicationAndClusterVersionAsSets() {
+    void countsPublishAndClusterVersionCommandsAsV2Sets() {
         State state = State.initial(ONE);
         State next = state.apply(new Command.Publish(member(ONE, 0), "m", List.of(), new DataId(1), 1, NOW))
                 .next()

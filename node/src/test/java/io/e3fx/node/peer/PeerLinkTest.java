@@ -104,7 +104,10 @@ final class PeerLinkTest {
         }
     }
 
-    /** Ratis interrupts the threads that request votes as soon as it has a majority. */
+    /**
+     * Callers are interrupted in normal operation: once Ratis has a majority, it interrupts the threads that are still
+     * requesting votes.
+     */
     @Test
     void interruptedCallerDoesNotBreakConnection() throws Exception {
         try (PeerServer _ = serve()) {
@@ -122,8 +125,8 @@ final class PeerLinkTest {
     }
 
     /**
-     * The call must fail without any further traffic, because a leader sends nothing else while it waits for the
-     * response to a snapshot chunk.
+     * The dropped call must fail even if nothing else is sent on the link, because a leader sends nothing while it
+     * waits for the response to a snapshot chunk.
      */
     @Test
     void droppedCallFailsOnceFaultIsHealed() throws Exception {
@@ -291,7 +294,10 @@ final class PeerLinkTest {
         }
     }
 
-    /** Retries, because a connection attempt made while the port was closed may still fail calls. */
+    /**
+     * Retries an echo call until it succeeds. The first calls may fail because of a connection attempt that began while
+     * the port was still closed.
+     */
     private void awaitEchoes() throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (true) {

@@ -27,7 +27,7 @@ class TimeoutsTest {
     }
 
     @Test
-    void schedulesChecksOnlyWhileFuturesArePending() {
+    void schedulesTimeoutChecksOnlyWhileFuturesArePending() {
         var inTime = new CompletableFuture<String>();
         var late = new CompletableFuture<String>();
         timeouts.ifIncomplete(inTime, Duration.ZERO, () -> late.complete("late"));

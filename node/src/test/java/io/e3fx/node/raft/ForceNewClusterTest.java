@@ -28,7 +28,7 @@ class ForceNewClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {20, NO_SNAPSHOTS})
-    void keepsKeysAndDoesNotDropNewMembersOnRestart(long snapshotEntries) throws Exception {
+    void keepsKeysAndRestartWithFlagKeepsMembersAddedSince(long snapshotEntries) throws Exception {
         try (RaftCluster cluster = running(folder, 3, snapshotEntries)) {
             MemberId survivor = cluster.follower();
             for (int i = 0; i < 50; i++) {
@@ -53,7 +53,7 @@ class ForceNewClusterTest {
                 assertThat(lookup(cluster, added, "/k" + i)).isInstanceOf(Lookup.Found.class);
             }
 
-            // After one start without the flag, the flag takes effect again.
+            // --force-new-cluster takes effect a second time only after the member has started once without it.
             cluster.stopAll();
             cluster.forced.clear();
             cluster.start(survivor);
@@ -65,7 +65,10 @@ class ForceNewClusterTest {
         }
     }
 
-    /** The old cluster is in a later term, and its leader is unknown to the survivor. */
+    /**
+     * The old cluster keeps running beside the forced one. It is in a later term, and its leader is a member that the
+     * survivor has never seen.
+     */
     @Test
     void oldClusterCannotDisruptNewCluster() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
@@ -101,7 +104,7 @@ class ForceNewClusterTest {
     }
 
     @Test
-    void learnerBecomesSoleVoterEvenAfterInterruptedRewrite() throws Exception {
+    void resumesInterruptedForceNewClusterAndMakesLearnerSoleVoter() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId voter = cluster.leader();
             MemberId learner = cluster.addLearner(voter);

@@ -213,7 +213,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void reportsUnknownOutcomeIfBatchMayBeAccepted() throws Exception {
+    void reportsUnknownOutcomeIfBatchMayHaveBeenAccepted() throws Exception {
         leader.failure = new IOException("connection reset");
         GroupCommit commits = open(SHORT, LONG);
         var a = commits.propose(set("a"));

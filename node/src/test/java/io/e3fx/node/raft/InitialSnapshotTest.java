@@ -60,7 +60,7 @@ class InitialSnapshotTest {
             awaitSameSnapshots(cluster);
 
             cluster.stopAll();
-            Files.delete(saved); // The file is no longer needed.
+            Files.delete(saved); // A restart must not need the snapshot file.
             for (MemberId id : cluster.ids()) {
                 cluster.start(id);
             }

@@ -94,7 +94,7 @@ final class InjectedFaultsTest {
         start(new RaftCluster(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
-        // Either peer may become the leader while the read waits.
+        // Drop the follower's calls to both peers, because either peer may become the leader during the test.
         cluster.ids().stream()
                 .filter(peer -> !peer.equals(follower))
                 .forEach(peer ->
@@ -130,7 +130,10 @@ final class InjectedFaultsTest {
         assertThat(cluster.member(leader).leadership().role()).isEqualTo(Leadership.Role.LEADER);
     }
 
-    /** If delays accumulated, messages would queue up, because heartbeats are less than 100 ms apart. */
+    /**
+     * Each message must be delayed independently. Heartbeats are sent more often than the 100 ms delay, so delaying
+     * messages one after another would build up a backlog.
+     */
     @Test
     void injectedDelayDoesNotAccumulateAcrossWrites() throws Exception {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
@@ -146,7 +149,7 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void transferWithoutResponseSucceedsIfTargetIsLeader() throws Exception {
+    void leadershipTransferWithUnknownOutcomeSucceedsIfTargetIsLeader() throws Exception {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();

@@ -45,7 +45,7 @@ class LeadershipCheckTest {
     });
 
     @Test
-    void succeedsIfMajorityHasNoLaterTerm() {
+    void succeedsOnceMajorityReportsLeadersTerm() {
         CompletableFuture<Void> proof = confirm();
         assertThat(proof).isNotDone();
 
@@ -55,7 +55,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void countsVoterInEarlierTerm() {
+    void voterInEarlierTermCountsTowardMajority() {
         CompletableFuture<Void> proof = confirm();
 
         reply(C, TERM - 2);
@@ -64,7 +64,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void doesNotCountLaterTermsOrMissingResponses() {
+    void failsIfOneVoterHasLaterTermAndOtherIsUnreachable() {
         CompletableFuture<Void> proof = confirm();
 
         reply(B, TERM + 1);
@@ -74,7 +74,10 @@ class LeadershipCheckTest {
         assertUncertain(proof);
     }
 
-    /** A voter that has lost its registered data directory may have forgotten a later term. */
+    /**
+     * A voter that has lost its registered data directory may have forgotten a later term, so its response cannot
+     * confirm the leader.
+     */
     @Test
     void ignoresVoterWithDifferentDataDirectory() {
         CompletableFuture<Void> proof = confirm();
@@ -158,7 +161,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void sendsNoRequestsUnlessLeaderInSameTerm() {
+    void failsWithoutQueryingVotersIfNoLongerLeaderOrTermChanged() {
         voters = new VoterConfiguration(false, TERM, Set.of(A, B, C), Set.of(), true);
         assertUncertain(confirm());
 
@@ -168,7 +171,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void nextCheckQueriesOnlyVotersOfPreviousMajority() {
+    void queriesOnlyVotersThatConfirmedPreviousCheck() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
         assertThat(probed).containsOnlyKeys(C);
         assertThat(proof).isNotDone();
@@ -179,7 +182,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void queriesOtherVotersIfVoterOfPreviousMajorityHasLaterTerm() {
+    void queriesOtherVotersIfVoterFromPreviousCheckHasLaterTerm() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
         reply(C, TERM + 1);
@@ -202,7 +205,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void queriesAllVotersIfVoterOfPreviousMajorityWasRemoved() {
+    void queriesAllVotersIfVoterFromPreviousCheckWasRemoved() {
         var _ = confirm();
         reply(C, TERM);
         probed.clear();

@@ -49,7 +49,7 @@ class LostLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"no snapshot", "earlier snapshot", "snapshot of everything"})
-    void rejectsLostEntriesWithoutChangingTheLog(String snapshot) throws Exception {
+    void rejectsLogWithLostEntriesAndLeavesItUnchanged(String snapshot) throws Exception {
         if (snapshot.equals("earlier snapshot")) {
             takeSnapshot();
         }
@@ -76,7 +76,7 @@ class LostLogTest {
     }
 
     @Test
-    void rejectsZeroedHeaderThatRatisWouldDelete() throws Exception {
+    void rejectsSegmentWithZeroedHeaderThatRatisWouldDelete() throws Exception {
         cluster.stop(id);
         byte[] content = Files.readAllBytes(openFile());
         Arrays.fill(content, 0, 8, (byte) 0);
@@ -107,8 +107,8 @@ class LostLogTest {
     }
 
     /**
-     * To start a new segment, Ratis renames the open file, creates the next file, fills it with zeros, and only then
-     * writes its header.
+     * Simulates a crash after each step of a rollover: Ratis renames the open file (-1), creates the next file (0), and
+     * fills it with zeros. Only then does Ratis write the header.
      */
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1 << 16})

@@ -53,7 +53,8 @@ class MeasurementsTest {
                     .filter(id -> !id.equals(leader) && !id.equals(down))
                     .findAny()
                     .orElseThrow();
-            // Failures may already have been counted, because the members started one after another.
+            // Take a baseline, because requests may already have failed while the members were starting one after
+            // another.
             long failedBefore = measured.failed(down);
             long othersFailedBefore = measured.failed(other);
             cluster.stop(down);

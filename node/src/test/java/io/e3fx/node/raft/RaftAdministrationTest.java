@@ -42,7 +42,7 @@ class RaftAdministrationTest {
     Path folder;
 
     @Test
-    void transfersUnderLoadWithoutLosingOrDuplicatingWrites() throws Exception {
+    void transfersLeadershipUnderLoadWithoutLosingOrDuplicatingWrites() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.leader();
@@ -77,7 +77,7 @@ class RaftAdministrationTest {
     @Test
     void rejectsTransferToNonVoterOrStoppedMember() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            // A member counts as down after one election timeout, so the test waits that long.
+            // The test waits for one election timeout below, because only then does a stopped member count as down.
             cluster.election = Duration.ofSeconds(5);
             cluster.startAll();
             MemberId leader = cluster.leader();

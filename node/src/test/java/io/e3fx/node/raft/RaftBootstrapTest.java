@@ -76,13 +76,14 @@ class RaftBootstrapTest {
             delete(folder.resolve(wiped.text()));
             assertThat(cluster.member(leader).applied().state().membership().member(wiped))
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
-            // The leader still reports the old data directory ID, which would make the member's bootstrap fail.
+            // The leader still reports the wiped member's old data directory ID. So that member's bootstrap would fail
+            // if it reached the leader.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())
                     .fetchClusterInfo(
                             List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(responses.getFirst().seenDataIds()).containsEntry(wiped, data(wiped));
 
-            // Simulate a first start on which no peer was reachable.
+            // Start with a new data directory ID, as if the wiped member had reached no peer during bootstrap.
             cluster.data.put(wiped, new DataId(4711));
             cluster.start(wiped);
             RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());

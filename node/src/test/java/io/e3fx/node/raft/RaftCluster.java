@@ -114,7 +114,7 @@ public final class RaftCluster implements AutoCloseable {
 
     final Map<MemberId, Integer> replacements = new ConcurrentHashMap<>();
 
-    /** The injected faults by member, effective from its next start. */
+    /** The injected faults of each member. A new entry takes effect at that member's next start. */
     final Map<MemberId, Faults> faults = new ConcurrentHashMap<>();
 
     /** The members that start with {@code --force-new-cluster}. */
@@ -151,7 +151,7 @@ public final class RaftCluster implements AutoCloseable {
 
     /**
      * Returns a cluster that keeps its first leader and term, because its election timeout is longer than a test. With
-     * the default, a pause of the JVM deposes the leader, even of a single member.
+     * the default timeout, a JVM pause makes the leader step down, even in a single-member cluster.
      */
     public static RaftCluster withStableLeader(Path folder, int members, long snapshotEntries) throws IOException {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
@@ -254,8 +254,8 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /**
-     * Simulates a stop between the two entries of a configuration change: starts only this member, appends the first
-     * entry as a leader of {@code term} would, and stops the member again.
+     * Simulates a member that stopped between the two log entries of a Raft configuration change (joint consensus).
+     * Starts only this member, appends the first entry as a leader of {@code term} would, and stops the member again.
      */
     void interruptChange(MemberId id, MemberId leader, long term, Set<MemberId> from, Set<MemberId> to)
             throws Exception {

@@ -57,7 +57,8 @@ class RaftConsensusTest {
     @Test
     void reportsPeerPortConflictWithoutExiting() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            // Avoid the member that campaigns first: it may still be writing its vote when the directory is deleted.
+            // Use the highest ID. The member with the lowest ID campaigns first, and could still be writing its vote
+            // when JUnit deletes the temporary directory.
             MemberId id = Collections.max(cluster.ids());
             int port = Integer.parseInt(cluster.address(id).replaceFirst(".*:", ""));
             try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -182,7 +183,8 @@ class RaftConsensusTest {
             cluster.set(cluster.leader(), "/a", "1");
             assertReadsWithoutEntry(cluster);
 
-            // Repeat after a leader change, when the last log entry is not a command.
+            // Repeat the check after a leader change, which leaves one of Ratis' own entries, not a command, at the end
+            // of the log.
             MemberId next = cluster.follower();
             RaftCluster.await(next + " leads", () -> {
                 var _ = cluster.member(next)
@@ -198,7 +200,7 @@ class RaftConsensusTest {
 
     private static void assertReadsWithoutEntry(RaftCluster cluster) {
         for (MemberId member : cluster.ids()) {
-            // On a busy machine, a read occasionally falls back to the log.
+            // Retry, because on a busy machine a read occasionally falls back to appending a log entry.
             RaftCluster.await("a read that needs only the leader's index", () -> readsWithoutEntry(cluster, member));
         }
     }
@@ -211,7 +213,10 @@ class RaftConsensusTest {
                 && cluster.member(cluster.leader()).applied().raftIndex() == before;
     }
 
-    /** A single member becomes the leader before it has replayed its log. */
+    /**
+     * The read must wait for the log replay, because the only member of a cluster becomes the leader before the replay
+     * has finished.
+     */
     @Test
     void singleMemberReadsAcknowledgedWritesAfterRestart() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {

@@ -44,7 +44,7 @@ class RaftFaultTest {
     Path folder;
 
     @Test
-    void appliesBatchResentToNextLeaderOnce() throws Exception {
+    void batchResentToNewLeaderIsAppliedOnce() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS);
                 PeerLinks links = links(cluster)) {
             cluster.startAll();
@@ -117,7 +117,7 @@ class RaftFaultTest {
                 await(one, Duration.ofSeconds(30));
             }
             assertThat(all).allMatch(CompletableFuture::isDone);
-            // The old leader is the only other running member and has the longer log, so it must win.
+            // Restart one follower. The old leader has the longer log of the two, so it must win the election.
             cluster.start(others.getFirst());
             Applied applied = cluster.set(leader, "/after", "x").applied();
             List<String> broken = new ArrayList<>();
@@ -138,8 +138,8 @@ class RaftFaultTest {
     }
 
     /**
-     * Only the old leader can win, because it has the longest log. By default, Ratis would make it wait ten seconds
-     * before campaigning.
+     * The leader steps down when it loses quorum. Only it can win the next election, because it has the longest log. By
+     * default, Ratis would make it wait ten seconds before campaigning.
      */
     @Test
     void reelectsLeaderQuicklyWhenFollowerReturns() throws Exception {
@@ -250,7 +250,7 @@ class RaftFaultTest {
         }
     }
 
-    /** Proposes more than one log segment holds, until the member fails. */
+    /** Proposes enough data to require a new log segment, and waits for the member to fail. */
     private static void fill(RaftCluster cluster, MemberId id) {
         List<CompletableFuture<Committed<KeyOutcome>>> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

@@ -99,8 +99,8 @@ class RaftLearnerTest {
     }
 
     /**
-     * The learner's vote is needed, because two of four voters are not a majority. Ratis started the learner as a
-     * listener, and the learner does not know that it was promoted.
+     * After the leader dies, the two other original voters need the learner's vote for a majority of four. The learner
+     * must vote even though it started as a Ratis listener and does not know of its promotion.
      */
     @Test
     void promotedLearnerVotesWhenLeaderDiesDuringPromotion() throws Exception {
@@ -142,7 +142,8 @@ class RaftLearnerTest {
             cluster.awaitVoters(voter, learner);
             cluster.set(learner, "/a", "1");
             cluster.stopAll();
-            // Only the promoted learner can win, because its log is longer.
+            // Append a configuration entry to the promoted learner's log only. With the longer log, only that member
+            // can win the next election.
             cluster.interruptChange(learner, voter, 100, Set.of(voter), Set.of(voter, learner));
 
             cluster.start(learner);

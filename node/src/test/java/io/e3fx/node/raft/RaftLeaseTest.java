@@ -99,7 +99,7 @@ class RaftLeaseTest {
     }
 
     @Test
-    void checkpointSurvivesFailoverAndRestartUntilRenewal() throws Exception {
+    void ttlCheckpointSurvivesFailoverAndRestartAndIsClearedByRenewal() throws Exception {
         Duration ttl = Duration.ofHours(1);
         grant(cluster.leader(), ttl);
         RaftCluster.await("a checkpoint", () -> {

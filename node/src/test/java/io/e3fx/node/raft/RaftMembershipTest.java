@@ -135,7 +135,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** The removed member's own vote is needed to commit its removal. */
+    /** The test restarts both members, because the removal cannot be committed without the removed member's vote. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void twoMemberClusterRecoversFromStopDuringRemoval(boolean removesLeader) throws Exception {
@@ -221,7 +221,10 @@ class RaftMembershipTest {
         }
     }
 
-    /** The member must campaign even though, after a restart, it does not know that any configuration is committed. */
+    /**
+     * After a restart without a snapshot, the member does not know that any Raft configuration is committed. It must
+     * campaign anyway, because it is the only voter left.
+     */
     @Test
     void addedMemberCampaignsAfterRestartWithoutSnapshot() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
@@ -280,7 +283,8 @@ class RaftMembershipTest {
             cluster.set(moving, "/through", "1");
             cluster.start(other);
             cluster.awaitSameState();
-            // After a full restart, the new URL must be known before the log can be applied.
+            // After a full restart, members must know the new URL without applying the log, because they must connect
+            // before they can apply it.
             cluster.stopAll();
             cluster.start(moving);
             cluster.start(other);

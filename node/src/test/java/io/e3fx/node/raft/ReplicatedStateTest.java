@@ -46,7 +46,10 @@ class ReplicatedStateTest {
         assertThat(state.applied().raftIndex()).isEqualTo(1);
     }
 
-    /** Shutdown interrupts the log thread, which may race with an incoming entry. */
+    /**
+     * Shutdown interrupts the log thread, possibly while it writes an entry. That write failure must not be reported as
+     * fatal.
+     */
     @Test
     void ignoresWriteInterruptedByShutdown(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);

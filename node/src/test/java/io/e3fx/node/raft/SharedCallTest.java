@@ -52,7 +52,7 @@ class SharedCallTest {
     }
 
     @Test
-    void failedRequestFailsOnlyItsCalls() {
+    void failedRequestFailsOnlyTheCallsThatShareIt() {
         CompletableFuture<Applied> first = barriers.call();
         CompletableFuture<Applied> second = barriers.call();
 
@@ -81,7 +81,7 @@ class SharedCallTest {
 
     /** A request can throw an {@link Error}, for example if a library runs out of off-heap memory. */
     @Test
-    void errorThrownByRequestFailsOnlyItsCalls() {
+    void errorThrownByRequestFailsOnlyTheCallsThatShareIt() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {
@@ -102,7 +102,10 @@ class SharedCallTest {
         assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
-    /** Each completed call starts the next call, all on one thread. */
+    /**
+     * Each completed call starts the next one on the same thread, so a recursive implementation would overflow the
+     * stack.
+     */
     @Test
     void synchronousResponsesDoNotOverflowStack() {
         AtomicInteger done = new AtomicInteger();

@@ -16,7 +16,7 @@ final class SelfStatsTest {
     }
 
     @Test
-    void countsDirectionsSeparately() {
+    void countsSentAndReceivedAppendsSeparately() {
         stats.appendSent(10);
         stats.appendReceived(1);
         stats.appendReceived(1);

@@ -111,7 +111,7 @@ class DataFolderTest {
     }
 
     @Test
-    void persistsRemoval() throws Exception {
+    void persistsMemberRemoval() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
             assertThat(folder.isRemoved()).isFalse();
             folder.markRemoved();
@@ -157,7 +157,7 @@ class DataFolderTest {
     }
 
     @Test
-    void rejectsOtherMembersDirectoryWithSameName() throws Exception {
+    void rejectsDirectoryOfAnotherMemberWithSameName() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         SortedMap<String, List<MemberUrl>> swapped = new TreeMap<>(Map.of("a", PAIR.get("b"), "b", PAIR.get("a")));
         assertThat(new Flags("a", "t", swapped).memberId()).contains(B);
@@ -239,7 +239,7 @@ class DataFolderTest {
     }
 
     @Test
-    void rejectsLogWithoutAnIdentity() throws Exception {
+    void rejectsDirectoryWithLogButNoIdentity() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.createDirectory(member("wal").resolve("group"));
         Files.delete(member("identity"));
@@ -247,7 +247,7 @@ class DataFolderTest {
     }
 
     @Test
-    void rejectsSnapshotsWithoutAnIdentity() throws Exception {
+    void rejectsDirectoryWithSnapshotsButNoIdentity() throws Exception {
         Files.createDirectories(member("snap"));
         Files.createFile(member("snap").resolve("1.snap"));
         assertRejected(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
@@ -311,7 +311,7 @@ class DataFolderTest {
     }
 
     @Test
-    void acceptsOnlyWalDirectoryThatHoldsMembersOwnLog() throws Exception {
+    void rejectsWalDirectoryWithoutThisMembersLog() throws Exception {
         Path fast = temporary.resolve("fast");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
         assertRejected(new Flags("a", "t", PAIR), "the log of member " + A + ", which records its votes, is missing");

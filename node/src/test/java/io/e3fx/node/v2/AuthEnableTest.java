@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Covers recorded case auth-enable-errors and the indexes that each change consumes. */
+/**
+ * Tests enabling and disabling v2 auth (recorded case auth-enable-errors), and how far each change advances the etcd
+ * index.
+ */
 class AuthEnableTest {
     private final V2AuthRun run = new V2AuthRun();
 
@@ -57,7 +60,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void rejectedDeleteInitializesAuthStoreUnlikeOtherRejectedChanges() {
+    void deleteIsTheOnlyRejectedChangeThatInitializesAuthStore() {
         V2AuthRun first = V2AuthRun.untouched();
 
         first.apply(new V2AuthChange.Enable());

@@ -36,7 +36,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void grantAddsAndSorts() {
+    void grantAddsPatternsAndSortsThem() {
         run.with(new V2AuthChange.CreateRole("r", reading("/b", "/a", "/b")));
 
         assertThat(run.apply(grant("r", new V2Permissions(TextList.of("/c"), TextList.of("/w")))))

@@ -22,7 +22,7 @@ class AuthUsersTest {
     private final V2AuthRun run = new V2AuthRun();
 
     @Test
-    void createsUserWithRolesAsSent() {
+    void newUserKeepsRoleOrderAndDuplicates() {
         TextList roles = TextList.of("z", "a", "z");
 
         assertThat(run.apply(put("b", roles))).isEqualTo(new AuthOutcome.UserCreated(new V2User("b", OLD, roles)));
@@ -38,7 +38,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void putOfAKnownUserWithoutRolesChangesThePassword() {
+    void putWithoutRolesChangesPasswordOfExistingUser() {
         run.withUser("a", "r");
 
         assertThat(run.apply(new V2AuthChange.PutUser("a", Optional.of(NEW), TextList.ABSENT)))
@@ -46,7 +46,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void rejectsPutOfAKnownUserWithRoles() {
+    void rejectsPutWithRolesForExistingUser() {
         run.withUser("a", "r");
 
         assertThat(run.apply(put("a", TextList.of("r")))).isEqualTo(conflict("auth: User a already exists."));
@@ -65,7 +65,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void noOpUpdateSucceedsOnlyWhileRoleListIsAbsent() {
+    void noOpUpdateSucceedsOnlyIfUserHasNoRoleListYet() {
         V2AuthChange nothing = new V2AuthChange.PutUser("a", Optional.empty(), TextList.ABSENT);
         run.withUser("a");
 

@@ -159,7 +159,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void directoryRemovalMatchesByStringPrefix() {
+    void directoryRemovalMatchesWatchesByStringPrefix() {
         keys.set("/foo/a", "1");
         V2Event removal = keys.delete("/foo");
 
@@ -173,7 +173,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void directoryExpiryMatchesLikeRemoval() {
+    void directoryExpiryMatchesWatchesByStringPrefix() {
         keys.makeDirectory("/foo", in(0));
         V2Event expired = keys.expire(NOW).getFirst();
 
@@ -181,7 +181,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void fileRemovalMatchesOnlyItsKey() {
+    void fileRemovalMatchesOnlyWatchesOnItsKey() {
         keys.set("/foo", "1");
         V2Event removal = keys.delete("/foo");
 

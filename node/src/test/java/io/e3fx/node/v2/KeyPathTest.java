@@ -54,7 +54,7 @@ class KeyPathTest {
     }
 
     @Test
-    void namesAreCopied() {
+    void constructorCopiesSegmentList() {
         List<Bytes> names = new ArrayList<>(List.of(Bytes.of("a")));
         KeyPath path = new KeyPath(names);
 
@@ -93,7 +93,7 @@ class KeyPathTest {
         "/a/b, /a, false",
         "/a/b, /a/c/b, false",
     })
-    void isAtOrAboveMatchesSelfAndDescendants(String above, String below, boolean expected) {
+    void pathIsAtOrAboveItselfAndItsDescendants(String above, String below, boolean expected) {
         assertThat(key(above).isAtOrAbove(key(below))).isEqualTo(expected);
     }
 

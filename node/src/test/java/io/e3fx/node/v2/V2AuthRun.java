@@ -3,7 +3,7 @@ package io.e3fx.node.v2;
 import java.util.List;
 import java.util.Optional;
 
-/** A fixture that applies v2 auth changes in sequence and tracks the indexes that each consumes. */
+/** A fixture that applies v2 auth changes in sequence, and records how far each change advances the etcd index. */
 final class V2AuthRun {
     static final V2PasswordHash OLD = hash('o');
     static final V2PasswordHash NEW = hash('n');
@@ -45,7 +45,7 @@ final class V2AuthRun {
         return auth;
     }
 
-    /** Returns the number of indexes consumed by the last change. */
+    /** Returns how far the last change advanced the etcd index. */
     int indexesTaken() {
         return indexesTaken;
     }

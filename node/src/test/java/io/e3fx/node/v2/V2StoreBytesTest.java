@@ -26,7 +26,7 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void countsImplicitParents() {
+    void countsImplicitlyCreatedParentDirectories() {
         keys.set("/a/bb/c", "1");
 
         assertThat(bytes() - empty).isEqualTo(3 * NODE + 1 + 2 + 1 + 1);

@@ -45,7 +45,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void swapsIfBothMatch() {
+    void swapsIfValueAndIndexMatch() {
         V2Condition both = new V2Condition(Optional.of(Bytes.of("1")), 2);
 
         assertThat(keys.applies(store -> swap(store, "/a", both)).node()).isEqualTo(file("/a", "new", 3, 2));

@@ -53,7 +53,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void zeroTtlIsOmittedAndExpiresOnNextTick() {
+    void keyWithZeroTtlReportsNoTtlAndExpiresOnNextTick() {
         assertThat(keys.set("/a", "1", in(0))).isEqualTo(event(SET, withoutTtl(file("/a", "1", 1, 1), 0)));
         assertThat(keys.keys()).containsExactly("/a");
         assertThat(keys.expire(NOW)).hasSize(1);

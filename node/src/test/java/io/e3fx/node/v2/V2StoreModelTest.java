@@ -77,7 +77,7 @@ class V2StoreModelTest {
         }
     }
 
-    /** The same write for the store and the model. */
+    /** One write in two forms: for the real store and for the reference model. */
     private record Pair(String name, Supplier<KeyChange> real, Supplier<Object> naive) {}
 
     private Pair randomWrite() {

@@ -39,7 +39,10 @@ final class V2StoreRun {
         return event;
     }
 
-    /** Applies a write that must be rejected with the current index. */
+    /**
+     * Applies a write that must be rejected, checks that the error carries the store's current index, and returns the
+     * error.
+     */
     StoreError rejects(Function<V2Store, KeyChange> write) {
         KeyChange change = write.apply(store);
         assertThat(change).isInstanceOf(KeyChange.Rejected.class);

@@ -215,7 +215,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void consumingIndexChangesNeitherKeysNorEvents() {
+    void advancingIndexChangesNeitherKeysNorEvents() {
         V2Store store = V2Store.EMPTY.withIndexConsumed().withIndexConsumed();
 
         assertThat(store.etcdIndex()).isEqualTo(2);

@@ -18,7 +18,10 @@ class CoveredRangeTest {
             .map(ByteString::of)
             .toList();
 
-    /** Each bound and its immediate successor, which covers every gap between bounds. */
+    /**
+     * The keys for the brute-force check: each bound and its immediate successor, so that every gap between bounds has
+     * a key.
+     */
     private static final List<ByteString> KEYS = BOUNDS.stream()
             .flatMap(bound -> Stream.of(bound, bound.successor()))
             .filter(key -> !key.isEmpty())

@@ -105,7 +105,7 @@ final class NaiveStore {
         };
     }
 
-    /** Returns the operations that would be executed, in order. */
+    /** Flattens {@code op} into the operations that it would execute on the current state, in order. */
     private Stream<Op<?>> flat(Op<?> op) {
         return op instanceof V3Request.Txn txn
                 ? (holds(txn, pairsAt.getLast()) ? txn.success() : txn.failure())

@@ -32,7 +32,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void rejectsValueOrLeaseWithIgnoreOption() {
+    void rejectsPutThatBothSetsAndIgnoresValueOrLease() {
         assertRejected(put("a", "1", Option.IGNORE_VALUE), V3Rejection.VALUE_PROVIDED);
         assertRejected(put("a", "1", 5, Option.IGNORE_LEASE), V3Rejection.LEASE_PROVIDED);
         assertAllowed(put("a", "", 5, Option.IGNORE_VALUE));
@@ -40,7 +40,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void appliesOperationLimitPerList() {
+    void limitsComparesAndEachTxnBranchSeparately() {
         assertAllowed(txn(List.of(), puts("a", 128), puts("b", 128)));
         assertRejected(txn(List.of(), puts("a", 129), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
         assertRejected(txn(List.of(), List.of(), puts("a", 129)), V3Rejection.TOO_MANY_OPERATIONS);
@@ -48,7 +48,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void reducesNestedLimitByLongestParentList() {
+    void parentTxnReducesOperationLimitOfNestedTxn() {
         List<Compare> compares = compares(28);
         Op<?> hundred = txn(List.of(), puts("a", 100), List.of());
         Op<?> more = txn(List.of(), puts("a", 101), List.of());
@@ -59,7 +59,7 @@ class RequestCheckTest {
 
     /** Covers the recorded cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
     @Test
-    void rejectsDuplicatePutOrPutAndDeleteOfSameKey() {
+    void rejectsTxnThatPutsAKeyTwiceOrPutsAndDeletesIt() {
         assertThat(List.of(
                         txn(put("a", "1"), put("a", "2")),
                         txn(delete(key("a")), put("a", "2")),
@@ -78,7 +78,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void allowsPutOutsideDeletedRangeAndOverlappingDeletes() {
+    void allowsOverlappingDeletesAndPutOutsideDeletedRange() {
         assertAllowed(txn(put("b", "1"), delete(range("a", "b"))));
         assertAllowed(txn(delete(key("a")), delete(KeyRange.of(V3StoreRun.bytes("a")))));
         assertAllowed(txn(put("b", "1"), delete(range("c", "a"))));

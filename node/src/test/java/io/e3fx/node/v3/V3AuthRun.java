@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 
-/** A fixture that applies v3 auth commands in sequence, as a member unless another caller is given. */
+/**
+ * A fixture that applies v3 auth commands in sequence. The default caller is the cluster member itself rather than a
+ * user.
+ */
 final class V3AuthRun {
     private static final Caller MEMBER = new Caller.Member();
 

@@ -77,7 +77,7 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void sweepKeepsOnlyTombstoneOfKeyDeletedAtCompactedRevision() {
+    void sweepLeavesOnlyTombstoneIfKeyWasDeletedAtCompactedRevision() {
         run.done(delete(key("a")));
         run.done(new V3Request.Compact(5));
 

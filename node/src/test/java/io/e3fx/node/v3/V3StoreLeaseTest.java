@@ -93,7 +93,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void ignoreLeaseKeepsTheLease() {
+    void putWithIgnoreLeaseKeepsTheLease() {
         run.done(put("a", "1", 1));
         run.done(put("a", "2", Option.IGNORE_LEASE));
         run.done(txn(put("a", "", Option.IGNORE_LEASE, Option.IGNORE_VALUE)));
@@ -135,7 +135,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void timerRestartInvalidatesPendingExpiry() {
+    void restartingLeaseTimersInvalidatesPendingExpiry() {
         V3Leases.Run over = time(1);
         run.done(new LeaseRestart());
         run.done(new LeaseExpire(List.of(over)));

@@ -21,7 +21,7 @@ class V3StoreQuotaTest {
     private final V3StoreRun run = new V3StoreRun();
 
     @Test
-    void countsKeyValueAndOverheadPerVersion() {
+    void sizeIncludesKeyValueAndOverheadOfEachVersion() {
         assertThat(run.store().bytes()).isZero();
         run.done(put("ab", "xyz"));
         run.done(put("ab", ""));
@@ -31,7 +31,7 @@ class V3StoreQuotaTest {
     }
 
     @Test
-    void countsLeasesAndAttachedKeys() {
+    void sizeIncludesLeasesAndAttachedKeys() {
         run.done(new V3Request.LeaseGrant(7, 60));
         run.done(put("a", "x", 7));
 

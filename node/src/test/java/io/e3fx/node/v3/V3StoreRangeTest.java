@@ -77,7 +77,7 @@ class V3StoreRangeTest {
 
     /** Covers the recorded cases range-sort-target-alone and range-sort-target-alone-limit. */
     @Test
-    void sortsOnlyLimitPlusOneKeysWithoutSortOrder() {
+    void sortTargetWithoutOrderSortsOnlyFirstLimitPlusOneKeys() {
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 0))).isEqualTo("cab");
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 1))).isEqualTo("a");
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 2))).isEqualTo("ca");

@@ -115,7 +115,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void storeItselfRejectsTwoPutsOfSameKey() {
+    void storeRejectsTwoPutsOfSameKey() {
         assertThat(run.rejected(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Rejection.DUPLICATE_KEY);
     }
 
@@ -156,7 +156,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void missingKeyComparesAsZeros() {
+    void missingKeyHasZeroForNumericCompareTargets() {
         assertThat(holds("a", Result.EQUAL, new Compare.Version(0))).isTrue();
         assertThat(holds("a", Result.EQUAL, new Compare.Create(0))).isTrue();
         assertThat(holds("a", Result.LESS, new Compare.Mod(1))).isTrue();
@@ -184,7 +184,7 @@ class V3StoreTxnTest {
 
     /** Covers the recorded case txn-compare-unknown. */
     @Test
-    void unknownCompareTargetIsEqualAndUnknownOperatorSucceeds() {
+    void unknownCompareTargetCountsAsEqualAndUnknownOperatorAsTrue() {
         run.done(put("a", "1"));
 
         assertThat(holds("a", Result.EQUAL, new Compare.Unknown())).isTrue();

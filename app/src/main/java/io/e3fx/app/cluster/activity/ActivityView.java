@@ -153,7 +153,10 @@ final class ActivityView extends BorderPane {
         }
     }
 
-    /** Adds one row of height per pulse. Creating all of the table's cells in one pulse would stall the window. */
+    /**
+     * Makes the table one row taller on each pulse until it fills the view. Creating all of its cells in one pulse
+     * would freeze the UI.
+     */
     private void growTable(double height) {
         if (height < getHeight()) {
             table.setMaxHeight(height);
@@ -184,7 +187,10 @@ final class ActivityView extends BorderPane {
         return shown == Measure.BYTES ? Sizes.text((long) Math.ceil(rate)) : rateFormat.format(rate);
     }
 
-    /** A table updates each cell three times when its rows are replaced, so an unchanged chart is not redrawn. */
+    /**
+     * Shows the row's chart in the cell. The chart is redrawn only if it has changed, because a table updates each cell
+     * three times when its rows are replaced.
+     */
     private void showChart(Labeled cell, Row row) {
         Pane chart = (Pane) cell.getProperties().computeIfAbsent("chart", _ -> new Pane(new Polyline()));
         cell.setGraphic(chart);

@@ -39,12 +39,12 @@ final class ActivityViewModel {
         return running;
     }
 
-    /** The latest rates, which remain after a stop. */
+    /** The latest measured rates. They remain available after the measurement stops. */
     ReadOnlyObjectProperty<Rates> ratesProperty() {
         return rates;
     }
 
-    /** Why the measurement has stopped or could not start; otherwise empty. */
+    /** Why the measurement has stopped or could not start; empty if there is no problem. */
     ReadOnlyStringProperty problemProperty() {
         return problem;
     }

@@ -30,7 +30,7 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Region;
 
-/** The explanation and the input fields of a change to users, roles or authentication. */
+/** The explanation and the input fields in a dialog that changes users, roles or authentication. */
 final class AccountFields {
 
     private enum Kind {

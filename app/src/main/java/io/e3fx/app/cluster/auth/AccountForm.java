@@ -115,7 +115,10 @@ record AccountForm(String name, String password, String confirmation, Set<String
         };
     }
 
-    /** An unused role name for a new user's prefix. Reusing a role would change the access of other users. */
+    /**
+     * Returns an unused name for the role that grants a new user access to a prefix. Adding that permission to an
+     * existing role would also affect other users.
+     */
     static String ownRole(String user, AccountSelection selection) {
         String role = user + "-role";
         for (int number = 2;

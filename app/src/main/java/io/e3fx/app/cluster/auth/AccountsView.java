@@ -213,7 +213,7 @@ final class AccountsView extends BorderPane {
             String kind = roles.isSelected() ? "role" : "user";
             title.setText(ui.text(kind + ".title", entry.name()));
             related.setText(ui.text(kind + ".related", entry.related().size(), String.join(", ", entry.related())));
-            // Without the root role, the other users of a role are unknown.
+            // Show a role's users only if the logged-in user can list all accounts, which requires the root role.
             Nodes.show(related, !roles.isSelected() || accounts().scope() == Accounts.Scope.ALL);
             List<String> granting = roles.isSelected() ? List.of(entry.name()) : entry.related();
             permissions.setRows(

@@ -49,7 +49,7 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
     /** Reads each member's clients, with the admin token if the member is local, or else as the connection's user. */
     private ObservedClients read(List<ObservedMember> all) throws InterruptedException {
         ConnectionSettings access = page.session().access();
-        // Behind a tunnel, a loopback address belongs to another computer.
+        // Ignore local members when a tunnel is used, because a loopback address then refers to another computer.
         List<MemberLayout> local =
                 access.tunnel().isPresent() ? List.of() : page.host().localMembers();
         ObservedClients.Opener admin = member -> {

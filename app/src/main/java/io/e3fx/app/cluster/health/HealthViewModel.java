@@ -27,7 +27,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** Derives health findings from each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
-    /** A problem in a few words, for the tab of its cluster. */
+    /** A short description of a problem, shown on the cluster's tab. */
     public record Badge(String text, Banner.Tone tone) {}
 
     private final KeyspaceSession session;
@@ -39,7 +39,7 @@ public final class HealthViewModel {
     private HealthHistory history = HealthHistory.EMPTY;
     private Optional<Finding.Compared> mismatch = Optional.empty();
 
-    /** Starts with the health unknown. */
+    /** Creates a model whose health is unknown until the first poll. */
     public HealthViewModel(KeyspaceSession session, Texts texts, InstantSource clock) {
         this.session = session;
         this.texts = texts;

@@ -17,7 +17,7 @@ final class KeyComparison {
         NEWEST,
         /** The member has not applied the latest change of the key. */
         STALE,
-        /** Members at the same revision disagree, which replication cannot explain. */
+        /** Members at the same revision have different copies of the key, so replication lag cannot be the cause. */
         DIVERGED,
         UNREADABLE
     }

@@ -25,7 +25,10 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/** The overview of the Cluster page, and the banners for critical findings above all other pages. Confined to the FX thread. */
+/**
+ * Provides the overview on the Cluster page. Also shows critical health findings as banners at the top of all other
+ * pages. Confined to the FX thread.
+ */
 public final class OverviewTool implements Tool {
 
     private static final String ID = "overview";

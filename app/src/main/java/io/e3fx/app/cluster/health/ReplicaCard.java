@@ -109,7 +109,8 @@ final class ReplicaCard extends VBox {
 
     private static String preview(Bytes bytes) {
         Bytes start = bytes.slice(0, Math.min(bytes.size(), MAX_SHOWN_BYTES));
-        // Check for control characters, because a text area would silently drop them.
+        // Text with control characters does not count as plain, because a text area would silently drop those
+        // characters.
         boolean isPlain = bytes.isText()
                 && start.text().chars().noneMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t');
         return isPlain ? start.text() : start.quoted();

@@ -97,7 +97,7 @@ final class LeasesView extends BorderPane {
                 filter.textProperty());
     }
 
-    /** Selects a lease, which may be filtered out or not listed yet. */
+    /** Selects a lease. Clears the filter, and refreshes the list if the lease is not in it yet. */
     void select(long id) {
         filter.clear();
         table.getSelectionModel().clearSelection();
@@ -151,7 +151,7 @@ final class LeasesView extends BorderPane {
                 .bind(copy.disableProperty()
                         .or(BooleanExpression.booleanExpression(
                                 page.availability().denied(Need.DELETE))));
-        // A running keep-alive can always be stopped.
+        // Leave the toggle enabled while a keep-alive is running, so that the user can always stop it.
         keep.disableProperty()
                 .bind(revoke.disableProperty().and(keep.selectedProperty().not()));
         List.of(keep, revoke).forEach(control -> Nodes.show(control, isLive));

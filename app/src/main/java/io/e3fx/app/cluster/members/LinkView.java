@@ -40,7 +40,10 @@ record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
         Nodes.show(label, !badge.isVisible() && !label.getText().isEmpty());
     }
 
-    /** Places the label or badge near the middle of the curve, outside the occupied areas, and adds its own area. */
+    /**
+     * Positions the curve, and places its label or badge near the middle, avoiding the {@code occupied} areas. Then
+     * adds the bounds of the label or badge to {@code occupied}.
+     */
     void layOut(Point2D start, Point2D control, Point2D end, List<Bounds> occupied) {
         curve.setStartX(start.getX());
         curve.setStartY(start.getY());

@@ -36,7 +36,10 @@ public record MemberAppearance(Icon icon, String word, String styleClass) {
         return isDown ? down(card, texts, now) : of(card.member(), texts);
     }
 
-    /** The appearance that follows from the member's responses, without regard to its process. */
+    /**
+     * Returns the appearance based only on the member's responses to polls. The state of a local member's process is
+     * ignored.
+     */
     public static MemberAppearance of(ObservedMember member, Texts texts) {
         if (member.isLearner() && member.observedState().isConnected()) {
             return new MemberAppearance(Icon.FOLLOWER, texts.get("role.learner"), "neutral");

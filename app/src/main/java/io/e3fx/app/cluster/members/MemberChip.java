@@ -9,7 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** One member in the strip: its name, and its role as icon, text and colour. */
+/** A button in the row of members. It shows a member's name, and its role as icon, text and colour. */
 final class MemberChip extends Button {
 
     private final String member;
@@ -29,7 +29,7 @@ final class MemberChip extends Button {
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(accessibleTextProperty());
         setTooltip(whole);
-        // Give the labels the tooltip too, because they are truncated when many members share the strip.
+        // Give the labels the tooltip too, because they are truncated when many chips share the row.
         name.setTooltip(whole);
         role.setTooltip(whole);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Offers the menus of local members in the command palette. Confined to the FX thread. */
+/** Adds the menu actions of local members to the command palette. Confined to the FX thread. */
 public final class MemberPaletteTool implements Tool {
 
     private final Page page;

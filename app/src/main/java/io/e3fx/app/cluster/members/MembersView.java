@@ -104,7 +104,8 @@ public final class MembersView extends VBox {
         button.setMnemonicParsing(false);
         button.getStyleClass().add(Styles.SMALL);
         button.setOnAction(_ -> {
-            // The button is about to disappear, and its focus must not pass to a Stop button.
+            // Focus the table, because this button is about to disappear and the focus could otherwise move to a Stop
+            // button.
             table.requestFocus();
             runner.run(command, member);
         });

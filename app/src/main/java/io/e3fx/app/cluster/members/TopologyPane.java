@@ -139,8 +139,8 @@ final class TopologyPane extends Region {
     }
 
     /**
-     * Returns the point on a card where its link to a peer starts. Links from the centred card go directly to the row
-     * below, and through the gap between the columns to lower rows.
+     * Returns the point on a card where its link to a peer starts. A link from the centred top card goes straight to a
+     * card in the next row. To reach a lower row, it runs between the columns.
      */
     private Point2D anchor(int index, int peer) {
         Region card = cards.get(index);

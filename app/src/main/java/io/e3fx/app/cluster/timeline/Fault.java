@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record Fault(Duration delay, boolean isPartial, Optional<ClientFault> client) {
 
-    /** Whether the command injected this fault and has not expired. */
+    /** Returns whether the command matches this fault, and the command's duration has not yet elapsed. */
     boolean isCausedBy(IssuedCommand issued, Instant now) {
         return !isPartial
                 && client.isEmpty()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GapDetector {
 
-    /** A shorter delay counts as latency, not as a gap. */
+    /** The shortest write outage that is reported. A shorter one counts as latency. */
     static final Duration MIN_GAP = Duration.ofMillis(300);
 
     /** The send times of the last unacknowledged probes, one for each endpoint. */
@@ -37,7 +37,7 @@ final class GapDetector {
         };
     }
 
-    /** The gap that is in progress. */
+    /** Returns the ongoing write outage, if any. */
     Optional<WriteGap> open() {
         return open;
     }
@@ -49,8 +49,8 @@ final class GapDetector {
         if (firstUnacknowledged == null) {
             firstUnacknowledged = sent.at();
         }
-        // A gap counts only once every member has been tried without a response. The probe being sent now does not
-        // count yet.
+        // Report a write gap only once every member has failed to acknowledge a probe. The probe being sent now does
+        // not count yet.
         if (lastRound.size() >= sent.endpointCount()) {
             Duration atLeast = Duration.between(firstUnacknowledged, lastRound.getFirst());
             if (atLeast.compareTo(MIN_GAP) >= 0) {

@@ -43,7 +43,10 @@ final class History {
     /** Writes count as continuously available only between acknowledgements that are at most this far apart. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
-    /** The sampling interval of write latencies, long enough that an hour of samples fits in a track. */
+    /**
+     * The sampling interval of write latencies. It is long enough that an hour of samples does not exceed the capacity
+     * of a {@code Track}.
+     */
     private static final Duration LATENCY_STEP = Duration.ofMillis(500);
 
     record Lane(String name, Track<Role> roles, Track<List<Fault>> faults) {}
@@ -175,8 +178,8 @@ final class History {
     }
 
     /**
-     * If a fault was injected just after the gap began, moves the gap's start to that fault. The first lost probe was
-     * then already in flight, so it is no evidence of an earlier outage.
+     * If a fault was injected just after the write gap began, moves the gap's start to the time of the fault. The fault
+     * hit a probe that was already in flight, so that probe does not show that the outage began earlier.
      */
     private WriteGap fromItsCause(WriteGap gap) {
         Instant fault = faultTimes.ceiling(gap.at());
@@ -237,7 +240,8 @@ final class History {
             add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPoll).orElse(at), at, lane.name(), role));
         }
         if (before.isPresent() && before.get() != role) {
-            // A command gives the exact time of the change. Otherwise the role between the two polls is unknown.
+            // If a command caused the role change, the new role starts at the command's time. Otherwise the time is
+            // unknown, so leave a gap between the two polls.
             knownTime.ifPresentOrElse(at -> lane.roles().backdate(at, role), lane.roles()::interrupt);
         }
         lane.roles().observe(now.at(), role);
@@ -296,7 +300,8 @@ final class History {
         if (isSameMember && term.isEmpty()) {
             return;
         }
-        // Ignore a stale term: only a deposed leader may have responded, or a new leader may still report the old term.
+        // Ignore a stale term. It comes either from a deposed leader, or from a new leader that still reports the old
+        // term.
         if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0) + (isSameMember ? 0 : 1)) {
             return;
         }
@@ -334,8 +339,8 @@ final class History {
     }
 
     /**
-     * Returns the revision rate between the last two polls. Empty unless both polls reached a member that has a leader,
-     * because a member that is catching up would look like a burst of writes.
+     * Returns the revisions per second between the last two polls. Returns empty unless both polls reached a member
+     * that has a leader. Any other member may be stale, and its catching up would look like a burst of writes.
      */
     private OptionalDouble revisionsPerSecond(Observation now) {
         if (previous == null) {

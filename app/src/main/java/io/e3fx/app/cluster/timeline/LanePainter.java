@@ -136,7 +136,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
                 .toList();
         gaps.forEach(gap -> bar(Ink.DANGER, gap.at(), gap.until(), top));
         for (WriteGap gap : gaps.reversed()) {
-            // Most gaps are narrower than their label, so the label is drawn to their left.
+            // Draw the label inside the gap if it fits. Most gaps are too narrow, so their label goes to the left.
             String label = texts.event(gap);
             double width = pen.width(label) + pen.em();
             double start = axis.x(gap.at());

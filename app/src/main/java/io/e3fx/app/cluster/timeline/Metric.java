@@ -6,16 +6,16 @@ import java.util.List;
 enum Metric {
     /** Revisions per second. */
     REVISIONS,
-    /** The slowest member's response to a status request, in milliseconds. */
+    /** The longest time that any member took to respond to a status request, in milliseconds. */
     STATUS_LATENCY,
     /** The duration of a write probe, in milliseconds. */
     WRITE_LATENCY,
     /** The largest lag of a member, in Raft entries. */
     LAG,
-    /** The largest database of a member, in bytes. */
+    /** The largest database size among the members, in bytes. */
     DB_SIZE,
-    // Each remaining metric charts the Signal of the same name: the maximum over all members for a latency, and
-    // otherwise the sum.
+    // Each metric below charts the Signal of the same name. A latency is the maximum over all members; any other metric
+    // is the sum over all members.
     FSYNC,
     COMMIT,
     ROUND_TRIP,

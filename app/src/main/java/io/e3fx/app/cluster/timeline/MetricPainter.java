@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 
-/** Draws the charts below the lanes. Each is labelled with its value at the cursor, or else its newest value. */
+/**
+ * Draws the metric charts below the timeline's lanes. Each chart is labelled with its value at the cursor or, without a
+ * cursor, with its newest value.
+ */
 record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts, Optional<Instant> cursor) {
 
     private static final double MIN_CHART_EM = 5;
@@ -28,8 +31,8 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
     }
 
     /**
-     * Rounds up to the next number in the series 10, 20, 50, 100 and so on. The minimum of 10 keeps jitter from filling
-     * the chart.
+     * Rounds a chart's maximum up to the next number in the series 10, 20, 50, 100 and so on. The series starts at 10,
+     * so that tiny fluctuations do not fill the chart's height.
      */
     private static double roundUp(double value) {
         double power = Math.pow(10, Math.floor(Math.log10(Math.max(10, value))));

@@ -41,7 +41,10 @@ record Pen(GraphicsContext graphics, Palette palette) {
                 : text.substring(0, Math.max(0, (int) (text.length() * maxWidth / width) - 2)) + "…";
     }
 
-    /** Hatches an area. Observed periods are painted over the hatching, so it marks the unobserved ones. */
+    /**
+     * Fills an area with hatching, which stands for time without observations. The observed periods are later painted
+     * over the hatching.
+     */
     void hatch(double left, double top, double right, double height) {
         graphics.setStroke(palette.paint(Ink.GRID));
         graphics.setLineWidth(1);

@@ -15,13 +15,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends write probes to the members in turn, without waiting for earlier ones, so that a hanging request does not
- * lengthen a gap. Stops permanently when a probe is rejected. Results are buffered and never wake the FX thread.
- * Thread-safe.
+ * Sends write probes to the members in turn. A probe does not wait for earlier ones, so a hanging request does not make
+ * a write outage appear longer. Stops permanently when a probe is rejected. Results are buffered and never wake the FX
+ * thread. Thread-safe.
  */
 final class ProbeLoop implements AutoCloseable {
 
-    /** The limit on concurrent probes. Even at the fastest rate, probes time out before it is reached. */
+    /**
+     * The limit on concurrent probes. It is not normally reached: even at the fastest rate, earlier probes time out
+     * first.
+     */
     private static final int MAX_IN_FLIGHT = 64;
 
     private static final int MAX_BUFFERED = 4_096;

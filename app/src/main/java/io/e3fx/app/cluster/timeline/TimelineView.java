@@ -132,7 +132,8 @@ final class TimelineView extends BorderPane {
             TimelineEvent selected = events.getSelectionModel().getSelectedItem();
             isUpdating = true;
             events.getItems().setAll(newest);
-            // Each poll creates a new value for an ongoing gap, so match gaps by their start time.
+            // Restore the selection. Match write gaps by their start time, because an ongoing gap changes with each
+            // poll.
             newest.stream()
                     .filter(event -> event.equals(selected)
                             || (event instanceof TimelineEvent.WriteGap

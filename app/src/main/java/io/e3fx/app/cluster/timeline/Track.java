@@ -10,7 +10,7 @@ import java.util.Optional;
 /** A value over time, as a bounded sequence of spans. The value is unknown wherever there is no span. */
 final class Track<T> {
 
-    /** Enough for an hour of polls. */
+    /** The maximum number of retained spans, which is enough for an hour of polls. */
     static final int MAX_SPANS = 7_500;
 
     record Span<T>(Instant from, Instant to, T value) {}
@@ -28,7 +28,7 @@ final class Track<T> {
     void observe(Instant at, T value) {
         Span<T> last = spans.peekLast();
         if (last != null && at.isBefore(last.to())) {
-            // The clock was set back.
+            // The clock was set back, so drop the spans that now end in the future.
             spans.removeIf(span -> span.to().isAfter(at));
         } else if (last != null && isOpen && !at.isAfter(last.to().plus(maxSilence))) {
             spans.removeLast();

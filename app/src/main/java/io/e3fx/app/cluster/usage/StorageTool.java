@@ -90,7 +90,10 @@ public final class StorageTool implements Tool {
         return view;
     }
 
-    /** Tracks the last poll that got a response, so that an outage does not revert the page to the scan's old sizes. */
+    /**
+     * Returns an observable of the latest member poll that got a response. During an outage the page thus keeps that
+     * poll's sizes, instead of falling back to the older sizes from the key scan.
+     */
     private ObservableValue<ObservedCluster> lastResponsivePoll() {
         var responsive = new SimpleObjectProperty<>(members.getValue());
         page.scope().watch(members, cluster -> {

@@ -58,7 +58,10 @@ final class StorageViewModel {
         return Duration.between(measuredAt, background.scheduler().instant());
     }
 
-    /** Updates the database size of a scan from a poll, preferring the member that was scanned. */
+    /**
+     * Returns the scan result with the database size from the latest status poll. Uses the status of the scanned member
+     * if available, or else another member's.
+     */
     static Usage withCurrentSize(Usage scanned, ObservedCluster cluster) {
         return Stream.concat(scanned.member().flatMap(cluster::at).stream(), cluster.members().stream())
                 .filter(member ->

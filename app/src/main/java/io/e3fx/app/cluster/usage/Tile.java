@@ -43,7 +43,10 @@ record Tile(double x, double y, double width, double height) {
         return tiles;
     }
 
-    /** The highest aspect ratio if these weights form a strip along the shorter side. */
+    /**
+     * Returns the highest aspect ratio among the tiles that result from laying out the weights in [from, to) as one
+     * strip along this tile's shorter side.
+     */
     private double worstRatio(long[] weights, int from, int to, double remaining) {
         double row = Arrays.stream(weights, from, to).sum();
         double thickness = Math.max(width, height) * row / remaining;

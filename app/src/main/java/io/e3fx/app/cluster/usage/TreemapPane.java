@@ -156,7 +156,7 @@ final class TreemapPane extends BorderPane {
                 .findFirst();
     }
 
-    /** Returns the children, largest first. Their order in the tree depends on the selected sort column. */
+    /** Returns the children, largest first, regardless of the column by which the tree is sorted. */
     private static List<TreeItem<UsageNode>> largestFirst(TreeItem<UsageNode> parent) {
         return parent.getChildren().stream()
                 .sorted(Comparator.comparingLong(item -> -item.getValue().totalBytes()))

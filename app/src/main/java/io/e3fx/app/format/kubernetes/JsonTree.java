@@ -84,7 +84,8 @@ final class JsonTree {
                         ? Base64.getEncoder().encodeToString(bytes)
                         : Protobuf.textOrBinary(ByteString.copyFrom(bytes));
             }
-            // CBOR stores a double as a float if no precision is lost, but a float would be printed with fewer digits.
+            // Always read a CBOR floating-point number as a double. CBOR stores a double as a float if no precision is
+            // lost, but a float would be printed with fewer digits.
             case VALUE_NUMBER_FLOAT ->
                 in instanceof CBORParser ? in.getDoubleValue() : new YamlWriter.Literal(in.getString());
             default -> new YamlWriter.Literal(in.getString());

@@ -134,7 +134,10 @@ public final class KubernetesObject {
         }
     }
 
-    /** Moves text to {@code stringData}, decoded, so that the result still describes the same Secret. */
+    /**
+     * Decodes the Secret's Base64 values that are text. Moves them from {@code data} to {@code stringData}, so that the
+     * result still describes the same Secret.
+     */
     private static void reveal(Map<Object, Object> secret) {
         Map<Object, Object> data = new LinkedHashMap<>(child(secret, "data"));
         Map<Object, Object> texts = new LinkedHashMap<>();

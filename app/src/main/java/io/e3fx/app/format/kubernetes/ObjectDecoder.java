@@ -131,7 +131,10 @@ final class ObjectDecoder {
         };
     }
 
-    /** Handles the types that have a {@code MarshalJSON} method in Go. */
+    /**
+     * Decodes a message. Kubernetes types with a custom JSON form (a {@code MarshalJSON} method in Go), such as
+     * {@code Time}, are converted to that form.
+     */
     private Object message(Schema.Type type, List<Wire.Field> fields, int depth) {
         Map<Object, Object> struct = struct(type, fields, depth);
         if (hasUnknown(struct)) {

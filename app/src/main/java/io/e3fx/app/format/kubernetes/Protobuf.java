@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  */
 public final class Protobuf {
 
-    /** Arbitrary bytes often parse as a protobuf message, but usually with implausibly large field numbers. */
+    /**
+     * The largest field number that is accepted when guessing. Arbitrary bytes often parse as a protobuf message, but
+     * usually with larger field numbers.
+     */
     private static final int MAX_PLAUSIBLE_NUMBER = 20_000;
 
     private Protobuf() {}
@@ -68,7 +71,8 @@ public final class Protobuf {
     }
 
     private static Object guess(Wire wire, ByteString bytes, int depth) {
-        // A leading line feed is ambiguous: the same byte is the tag of a length-delimited field number 1.
+        // If the bytes start with a line feed, try to parse them as a message first: 0x0A is also the tag of field 1
+        // when that field is length-delimited.
         boolean isText = bytes.isEmpty() || (bytes.byteAt(0) != '\n' && isText(bytes));
         Optional<List<Wire.Field>> fields =
                 isText || depth >= Wire.MAX_DEPTH ? Optional.empty() : plausibleFields(wire, bytes);

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The differences are only in
- * the Go source, so they are listed here.
+ * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The differences are listed
+ * here, because only Kubernetes' Go source records them.
  *
- * <p>The build extracts {@code descriptors.pb} from {@code io.kubernetes:client-java-proto}, which still includes kinds
- * that Kubernetes has removed, but lags behind Kubernetes and lacks most beta versions. {@code api.pb} adds the missing
- * types; {@code src/build/kubernetes-api} updates it.
+ * <p>The build extracts {@code descriptors.pb} from {@code io.kubernetes:client-java-proto}. That library still
+ * includes kinds that Kubernetes has removed, but lacks the newest kinds and most beta versions. The missing types are
+ * in {@code api.pb}, which {@code src/build/kubernetes-api} updates.
  */
 final class Schema {
 
@@ -30,8 +30,8 @@ final class Schema {
             """);
 
     /**
-     * Numbers and booleans that protobuf always stores and JSON omits when zero. Any other zero is shown: it may be an
-     * optional field that was set, such as {@code runAsUser}.
+     * Number and boolean fields that JSON omits when they are zero or false, although protobuf always stores them. A
+     * zero in any other field is shown, because it may have been set explicitly, as in {@code runAsUser: 0}.
      */
     private static final Set<String> OMITTED_ZEROS = names("""
             stdin stdinOnce tty hostPort hostIPC hostNetwork hostPID nodePort healthCheckNodePort publishNotReadyAddresses
@@ -72,7 +72,8 @@ final class Schema {
         }
 
         /**
-         * Whether the number is a gap between the known fields. Kubernetes never reuses the number of a removed field.
+         * Whether the number belongs to a removed field. Kubernetes never reuses field numbers, so any gap between the
+         * known numbers is taken to be a removed field.
          */
         boolean hasRemoved(int number) {
             return !fields.containsKey(number) && fields.keySet().stream().anyMatch(known -> known > number);
@@ -86,8 +87,8 @@ final class Schema {
     private Schema() {}
 
     /**
-     * The type of an object. A beta version without a descriptor has the fields of its stable version. For any other
-     * kind without a descriptor, only the metadata is known.
+     * Returns the message type of a Kubernetes kind. A beta version without a protobuf descriptor falls back to its
+     * stable version. If no descriptor is found, the returned type has only the metadata.
      */
     static Type of(String apiVersion, String kind) {
         return packageOf(apiVersion)
@@ -98,7 +99,7 @@ final class Schema {
                 .orElseGet(() -> named(".k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata"));
     }
 
-    /** The type that a descriptor refers to. */
+    /** Returns the type with this fully qualified protobuf name. */
     static Type named(String fullName) {
         return Objects.requireNonNull(TYPES.get(fullName), fullName);
     }

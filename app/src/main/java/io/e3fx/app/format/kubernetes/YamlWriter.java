@@ -142,7 +142,7 @@ final class YamlWriter {
         return Integer.compare(a.length(), b.length());
     }
 
-    /** One character, or a run of at most 20 digits. */
+    /** Returns the sort token at {@code start}: a run of at most 20 digits, or else one character. */
     private static String token(String key, int start) {
         int end = start + 1;
         while (isDigit(key.charAt(start)) && end < Math.min(key.length(), start + 20) && isDigit(key.charAt(end))) {

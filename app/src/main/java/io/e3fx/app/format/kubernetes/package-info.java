@@ -1,4 +1,7 @@
-/** Kubernetes objects and other protobuf messages as YAML for reading. Pure; nothing here encodes a value. */
+/**
+ * Renders Kubernetes objects and other protobuf messages as YAML, for display only. The classes have no side effects
+ * and never encode a value.
+ */
 @NullMarked
 package io.e3fx.app.format.kubernetes;
 

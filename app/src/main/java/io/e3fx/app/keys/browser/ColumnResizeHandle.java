@@ -33,8 +33,8 @@ final class ColumnResizeHandle extends Region {
     private final Supplier<Double> fitting;
 
     /**
-     * The change in width per pixel moved right. The name column's handle is on its right edge, the others on their
-     * left.
+     * 1 if dragging to the right widens the column, and -1 if it narrows it. The name column has its handle on the
+     * right edge; all other columns have it on the left.
      */
     private final int direction;
 

@@ -12,10 +12,10 @@ import java.util.Optional;
  */
 public record ColumnWidths(Map<Column, Double> widths) {
 
-    /** Enough for a three-letter name. */
+    /** The minimum column width, enough for a three-letter name. */
     static final double MIN_WIDTH = 40;
 
-    /** A column wider than any screen is useless, and could not be dragged back. */
+    /** The maximum column width. If a column were wider than any screen, the user could not drag its edge back. */
     static final double MAX_WIDTH = 4_000;
 
     /** A resizable column. */

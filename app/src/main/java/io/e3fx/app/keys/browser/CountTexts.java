@@ -8,12 +8,12 @@ public final class CountTexts {
 
     private CountTexts() {}
 
-    /** For example "3", "1,000+" or "~12". */
+    /** Formats the count without a unit, for example "3", "1,000+" or "~12". */
     static String number(KeyCount count, Texts texts) {
         return texts.get("count." + count.precision(), count.keys());
     }
 
-    /** For example "1 key" or "1,000+ keys". */
+    /** Formats the count with its unit, for example "1 key" or "1,000+ keys". */
     public static String keys(KeyCount count, Texts texts) {
         boolean isOne = count.keys() == 1 && count.precision() != KeyCount.Precision.AT_LEAST;
         return texts.get(isOne ? "count.key" : "count.keys", number(count, texts));

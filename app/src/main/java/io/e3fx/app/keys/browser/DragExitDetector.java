@@ -14,10 +14,16 @@ final class DragExitDetector {
     /** How often {@link #poll} is called. */
     static final Duration INTERVAL = Duration.ofMillis(40);
 
-    /** Polls to wait after an exit event if the pointer moved. Gives a drag-done event one interval to arrive. */
+    /**
+     * The number of polls to wait after an exit event if the pointer has moved. If the drag has in fact ended, this
+     * gives its drag-done event one full interval to arrive.
+     */
     private static final int POLLS_AFTER_MOVE = 2;
 
-    /** Polls to wait after an exit event if the pointer did not move. Outlasts the cancelled-drag animation. */
+    /**
+     * The number of polls to wait after an exit event if the pointer has not moved. The wait is longer than the
+     * animation of a cancelled drag.
+     */
     private static final int POLLS_AFTER_REST = 20;
 
     private static final int INSIDE = Integer.MAX_VALUE;

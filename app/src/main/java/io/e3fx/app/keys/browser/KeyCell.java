@@ -141,7 +141,10 @@ final class KeyCell extends HBox {
         return entry;
     }
 
-    /** If space is short, truncates a key's change mark to keep its name visible, but never a directory's counts. */
+    /**
+     * Reserves width for the name of a changed key, so that a narrow row truncates the change label instead. A
+     * directory's change counts are never truncated in favour of its name.
+     */
     @Override
     protected void layoutChildren() {
         boolean isMarkedKey =

@@ -27,7 +27,7 @@ import javafx.scene.layout.BorderPane;
  */
 public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
-    /** The states of a row that the tree model does not hold. */
+    /** Display states of a row, which this view tracks because the tree model does not. */
     public enum Flag {
         DRAFT,
         BOOKMARK,
@@ -66,7 +66,8 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.subscribe((_, keys) -> {
             flash(keys);
             if (model.treeProperty().get().loadedDirectories().isEmpty()) {
-                // Scroll back to the cursor once the rows of another revision arrive.
+                // The tree was cleared, for example to show another revision. Scroll back to the cursor once its row is
+                // loaded again.
                 list.follow(model.selectionProperty().get().cursor());
             }
         }));

@@ -11,8 +11,8 @@ import javafx.scene.robot.Robot;
 import javafx.stage.Window;
 
 /**
- * Tracks a drag that offers files, and writes them only once it leaves the window, so a drag inside the window puts no
- * value on disk. Confined to the FX thread.
+ * Tracks a drag that offers keys as files. The files are written only when the drag leaves the window, so a drag inside
+ * the window puts no value on disk. Confined to the FX thread.
  */
 final class OutgoingDrag {
 
@@ -49,9 +49,10 @@ final class OutgoingDrag {
             ticking.stop();
             scene.removeEventFilter(DragEvent.ANY, filter);
             if (!isDroppedInside && event.getTransferMode() != null) {
-                drops.writeFiles(); // The files were dropped outside before a poll noticed the exit.
+                drops.writeFiles(); // Dropped outside before poll() saw the pointer leave the window.
             }
-            // Windows may report no transfer mode even though Explorer took the files.
+            // A missing transfer mode alone does not prove that the files are unused: Windows may report none even
+            // though Explorer took them.
             drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && exitDetector.restsInside()));
         }
     }

@@ -4,7 +4,10 @@ import io.e3fx.client.tree.TreePath;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Handles drops and pastes in the tree, after previewing their effect. Confined to the FX thread. */
+/**
+ * Handles drag and drop and pasting in the key tree. The user sees a preview before any key changes. Confined to the FX
+ * thread.
+ */
 public interface TreeDrops {
 
     enum Kind {
@@ -24,10 +27,12 @@ public interface TreeDrops {
     /** Whether the dragged keys are still being read. */
     boolean isPreparingFiles();
 
-    /** The paths that the keys' files will have; empty until the keys have been read. */
+    /**
+     * Returns the paths of the files to which the dragged keys will be written; empty until the keys have been read.
+     */
     List<Path> preparedFiles(List<TreePath> keys);
 
-    /** Begins to write the prepared files, because the drag has left the window. */
+    /** Starts writing the dragged keys to files. Called when the drag leaves the window. */
     void writeFiles();
 
     /**

@@ -17,7 +17,7 @@ final class TreeKeyBindings {
     private final IntSupplier visibleLines;
     private final Consumer<TreeLine> activate;
 
-    /** The cursor's last known index, used if its line disappears. */
+    /** The last known index of the line under the cursor. It is used if that line disappears from the tree. */
     private int lastIndex;
 
     TreeKeyBindings(KeyTreeViewModel model, IntSupplier visibleLines, Consumer<TreeLine> activate) {

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  */
 public final class DraftFiles {
 
-    /** The limit for one file, which holds both the base and the edited value. A larger file is treated as corrupt. */
+    /**
+     * The maximum size of a draft file, which holds both the original and the edited value. A larger file is treated as
+     * corrupt.
+     */
     static final long MAX_FILE_BYTES = 64L * 1024 * 1024;
 
     private static final String SUFFIX = ".draft";
@@ -47,7 +50,7 @@ public final class DraftFiles {
      */
     public record Found(List<Draft> drafts, List<Path> corrupt) {}
 
-    /** Loads drafts up to the limits. The rest stay on disk. */
+    /** Loads drafts until the {@code DraftLimits} are reached. The remaining drafts stay on disk. */
     Found load() throws IOException {
         List<Draft> drafts = new ArrayList<>();
         List<Path> corrupt = new ArrayList<>();
@@ -61,7 +64,7 @@ public final class DraftFiles {
                 continue;
             }
             drafts.add(draft.get());
-            // File format 1 derived the file name from a different spelling of the key.
+            // Rename the file if necessary, because draft format 1 derived file names from keys differently.
             Path expected = file(draft.get().key());
             if (!Files.exists(expected)) {
                 Files.move(file, expected);
@@ -96,9 +99,9 @@ public final class DraftFiles {
     }
 
     /**
-     * Replaces the stored draft of the same key.
+     * Saves the draft, replacing any stored draft of the same key.
      *
-     * @throws IOException with the file's name
+     * @throws IOException if the file cannot be written; the message names the file
      */
     void save(Draft draft) throws IOException {
         Folders.createPrivate(folder);
@@ -106,7 +109,7 @@ public final class DraftFiles {
         AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
     }
 
-    /** Omits the merge if it would make the file too large to be read back. */
+    /** Removes the draft's unfinished merge if the file could otherwise be too large to be read back. */
     private static Draft fitting(Draft draft) {
         return GROWTH * draft.bytes() > MAX_FILE_BYTES ? draft.withoutMerge() : draft;
     }

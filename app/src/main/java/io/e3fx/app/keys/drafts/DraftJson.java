@@ -49,7 +49,7 @@ final class DraftJson {
         return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
     }
 
-    /** The JSON field names for a node. */
+    /** The JSON field names for one version of the key: the draft's base, or a concurrent change. */
     private record Names(String value, String modRevision, String createRevision, String expiration, String lease) {
         static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
         static final Names THEIRS =

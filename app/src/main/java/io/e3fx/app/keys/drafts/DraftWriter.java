@@ -38,7 +38,10 @@ public final class DraftWriter {
         return found;
     }
 
-    /** Writes new and changed drafts and deletes obsolete ones. At the limit, drafts already on disk take priority. */
+    /**
+     * Writes new and changed drafts and deletes obsolete ones. If the drafts exceed the storage limits, those already
+     * on disk take priority.
+     */
     public synchronized Outcome write(Map<TreePath, Draft> wanted) {
         List<String> problems = new ArrayList<>();
         List<TreePath> omitted = new ArrayList<>();

@@ -26,7 +26,7 @@ import javafx.scene.layout.VBox;
 /** The exact name, revisions, size, lease, TTL and recent history of the selected key. */
 public final class DetailsView extends ScrollPane implements AutoCloseable {
 
-    /** A longer key is truncated for display, but copied in full. */
+    /** The maximum displayed length of a key. A longer key is truncated for display, but copied in full. */
     private static final int MAX_KEY_CHARS = 400;
 
     private final Texts texts;

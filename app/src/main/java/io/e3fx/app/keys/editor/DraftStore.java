@@ -53,7 +53,7 @@ final class DraftStore {
     private boolean isProblemReported;
     private boolean isOmissionReported;
 
-    /** Creates a store that reads its files when the first page joins. */
+    /** Creates a store. The draft files are not read until the first call to {@code join}. */
     DraftStore(DraftWriter writer, Background background, Duration firstRetry) {
         this.writer = writer;
         this.background = background;

@@ -54,7 +54,7 @@ public final class Drafts {
         /** An I/O error occurred. Failed writes are retried. */
         record NotWritten(String problem) implements StorageError {}
 
-        /** There are too many drafts, or too large ones. */
+        /** The drafts exceed the limit on their number or size. */
         record LimitExceeded(List<TreePath> keys) implements StorageError {}
     }
 
@@ -64,7 +64,7 @@ public final class Drafts {
 
     /**
      * Restores the cluster's stored drafts into the editor, and persists the editor's drafts until the subscription is
-     * cancelled. The drafts then pass to the next editor.
+     * cancelled. After the cancellation, the drafts pass to the next editor of the same cluster.
      */
     public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
         return stores.computeIfAbsent(clusterId, id -> {
@@ -74,7 +74,9 @@ public final class Drafts {
                 .join(editor, listener);
     }
 
-    /** Returns a safe folder name. The server supplies the cluster ID, so it could attempt path traversal. */
+    /**
+     * Returns a safe folder name for a cluster ID. A malicious server could send an ID that attempts path traversal.
+     */
     private static String folderName(String clusterId) {
         return clusterId.matches("[A-Za-z0-9-]{1,64}")
                 ? clusterId

@@ -19,7 +19,7 @@ public sealed interface EditState {
     /** No key is selected. */
     record Nothing() implements EditState {}
 
-    /** The node is being read. */
+    /** The key or directory is being read. */
     record Loading(TreePath key) implements EditState {}
 
     /**
@@ -94,7 +94,8 @@ public sealed interface EditState {
         /**
          * The key has not changed since the draft's base was read.
          *
-         * @param directory the directory that replaced the key, if the user kept the draft anyway
+         * @param directory present if a directory had replaced the key, and the user rebased the draft on that
+         *     directory
          */
         record Same(Optional<KeyNode> directory) implements Theirs {
             public Same() {
@@ -124,13 +125,16 @@ public sealed interface EditState {
 
     /** The outcome of the last attempt to save. */
     sealed interface Note {
-        /** There was no attempt, or its outcome has been dealt with. */
+        /** No save was attempted, or the outcome of the last one has been dealt with. */
         record None() implements Note {}
 
-        /** Another write came first; nothing was overwritten. */
+        /** The save was rejected because another write changed the key first; nothing was overwritten. */
         record Conflict() implements Note {}
 
-        /** Only the key's TTL had changed. The base value is still current, so saving again will succeed. */
+        /**
+         * The save was rejected, but only the key's TTL had changed. The base value is still current, so saving again
+         * will succeed.
+         */
         record Renewed() implements Note {}
 
         /** The save was definitely not applied. */
@@ -154,8 +158,8 @@ public sealed interface EditState {
         record Read(KeyNode node) implements Input {}
 
         /**
-         * The key of a restored draft was read. Revisions are not compared, because the cluster may have been rolled
-         * back since the draft was started.
+         * The key was read after its draft had been restored. The key's revision is not compared with the draft's,
+         * because the cluster may have been rolled back since the draft was started.
          */
         record Reread(KeyNode node) implements Input {}
 
@@ -242,7 +246,7 @@ public sealed interface EditState {
         };
     }
 
-    /** The node as it was read from the server, if any. */
+    /** The key or directory as it was read from the server, if any. */
     default Optional<KeyNode> shown() {
         return this instanceof Viewing viewing ? Optional.of(viewing.node()) : edited().map(base -> base);
     }
@@ -256,7 +260,7 @@ public sealed interface EditState {
         };
     }
 
-    /** The base of the draft, if there is a draft. */
+    /** The version of the key on which the draft is based, if there is a draft. */
     default Optional<KeyRow> edited() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.base());

@@ -92,7 +92,8 @@ final class EditTransitions {
     }
 
     /**
-     * Converts a node to a draft's base. If a directory has replaced the key, the base has its revision and no value.
+     * Converts a node to the version on which a draft is based. If a directory has replaced the key, the result has the
+     * directory's revision and no value.
      */
     private static KeyRow asBase(KeyNode node) {
         return node instanceof KeyRow entry
@@ -119,7 +120,10 @@ final class EditTransitions {
         return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
     }
 
-    /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
+    /**
+     * Records that another client changed the key during editing. If the value is unchanged and only the revision or
+     * TTL differs, rebases the draft instead.
+     */
     private static Editing withTheirs(KeyRow base, Bytes draft, KeyNode now, Note note) {
         return base.value().equals(now.value())
                 ? new Editing(asBase(now), draft, sameAs(now), afterRenewal(note))
@@ -179,7 +183,10 @@ final class EditTransitions {
                 : state;
     }
 
-    /** Clears a warning, which applied to the previous text. The next save checks again. */
+    /**
+     * Clears a value warning after the user types, because the warning was about the previous text. The next save
+     * checks the value again.
+     */
     private static Note afterTyping(Note note) {
         return note instanceof Note.Warned ? NONE : note;
     }

@@ -27,7 +27,10 @@ final class EditorBanner {
     /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
     private static final int MAX_EXCERPT_CHARS = 30;
 
-    /** The most characters scanned for the excerpt. This is enough unless the value is mostly whitespace. */
+    /**
+     * The maximum number of characters of a value that are scanned to build its excerpt. They fill the excerpt unless
+     * they are mostly whitespace.
+     */
     private static final int MAX_SCANNED_CHARS = 300;
 
     private final EditorViewModel model;

@@ -12,7 +12,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the value's size, its number of replacement characters, and whether it is a draft. */
+/** Shows the value's size, how many replacement characters (U+FFFD) it contains, and whether it is a draft. */
 final class EditorFooter extends HBox {
 
     private final Texts texts;
@@ -20,7 +20,7 @@ final class EditorFooter extends HBox {
     private final Label replaced = Nodes.label("", "tag", "draft");
     private final Label draft = Nodes.label("", "tag", "draft");
 
-    /** The value that was last measured; initially null. */
+    /** The value whose size is displayed, kept so that an unchanged value is not measured again; initially null. */
     private @Nullable Bytes counted;
 
     EditorFooter(Texts texts) {

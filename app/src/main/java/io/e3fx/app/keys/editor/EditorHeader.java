@@ -103,7 +103,8 @@ final class EditorHeader extends HBox {
         boolean isBusy = state.typed().isPresent() && !isEditing;
         boolean isMerging = page instanceof EditorPages.Page.Merging;
         Nodes.show(edit, isViewing);
-        // Keep Delete in place during an edit, so that the second click of a double-click on Save cannot land on it.
+        // Keep Delete visible during an edit. If it reappeared in Save's position after saving, the second click of a
+        // double-click on Save would land on Delete.
         Nodes.show(delete, isViewing || isEditing || isBusy);
         Nodes.show(save, (isEditing || isBusy) && !isMerging);
         Nodes.show(revert, (isEditing || isBusy) && !isMerging);

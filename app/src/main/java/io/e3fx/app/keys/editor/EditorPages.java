@@ -27,7 +27,7 @@ final class EditorPages implements AutoCloseable {
         /** The value, for viewing or editing. */
         record Value() implements Page {}
 
-        /** The diff between the base and the draft. */
+        /** The diff between the draft and the value that it is based on. */
         record DraftChange() implements Page {}
 
         /** The diff between the draft and the server's current value. */

@@ -102,7 +102,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return isDisplayed(value) ? Optional.of(value) : Optional.empty();
     }
 
-    /** The finder of the visible page: the value, the diff or the merge result. */
+    /** Returns the find-and-replace controller of the visible text: the value, the diff or the merge result. */
     public Optional<Finder> shownFinder() {
         if (isDisplayed(comparison)) {
             return Optional.of(comparisonFinder);
@@ -124,7 +124,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return getScene() != null && node.equals(getCenter());
     }
 
-    /** Focuses the visible page. */
+    /** Focuses the visible content: the value, the diff or the merge editor. */
     public void focus() {
         switch (pages.pageProperty().get()) {
             case Page.Value _ -> value.focus();
@@ -170,7 +170,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Updates the view, because a change may be identified as this app's own only after its watch event has arrived.
+     * Refreshes the view of a concurrent change, to show who made it. The app may recognize a change as its own only
+     * after the change's watch event has arrived.
      */
     private void refreshAuthor() {
         if (model.stateProperty().get() instanceof EditState.Editing editing

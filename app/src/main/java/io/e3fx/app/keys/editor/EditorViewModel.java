@@ -57,8 +57,9 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
 
     /**
-     * Keys with an unsaved draft that came from disk or from another page. If the cluster has since been restored from
-     * a snapshot, the draft's base revision may now refer to a different value.
+     * Keys with an unsaved draft that came from disk or from another page. Saving such a draft also checks the server's
+     * value, because a cluster that was restored from a snapshot can reuse the draft's base revision for a different
+     * value.
      */
     private final Set<TreePath> restoredKeys = new HashSet<>();
 
@@ -130,12 +131,12 @@ public final class EditorViewModel {
         return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
-    /** Whether a past revision is shown. Meanwhile, drafts are retained and still receive watch events. */
+    /** Whether a past revision is shown. While one is shown, drafts are retained and still receive watch events. */
     boolean isPast() {
         return source.isPast();
     }
 
-    /** Whether the key's current state is shown. */
+    /** Whether the editor shows this key at the current revision, rather than another key or a past revision. */
     private boolean isShown(TreePath key) {
         return !isPast() && state.get().path().filter(key::equals).isPresent();
     }
@@ -204,7 +205,9 @@ public final class EditorViewModel {
         reload();
     }
 
-    /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
+    /**
+     * Sets the keys that are open in tabs. Their values are cached and shown immediately when they are selected again.
+     */
     public void keepOpen(Collection<TreePath> paths) {
         open = Set.copyOf(paths);
         retained.entrySet()
@@ -213,8 +216,8 @@ public final class EditorViewModel {
     }
 
     /**
-     * Returns the state to retain while another key is shown. A draft is always retained; an unedited value only if its
-     * key is open.
+     * Returns the state to retain while another key is shown. A draft is always retained. An unedited value is retained
+     * only if its key is open in a tab.
      */
     private Optional<EditState> stateToRetain(TreePath key, EditState left) {
         if (isDraft(left)) {
@@ -338,7 +341,10 @@ public final class EditorViewModel {
         return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
     }
 
-    /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
+    /**
+     * Checks that the key still has the revision and value that the draft is based on, and returns the conflict if not.
+     * Blocks.
+     */
     private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
         Optional<Stored> current = access.getAt(base.path()).map(KeyNode::stored);
         boolean isSame = current.filter(now ->
@@ -456,7 +462,7 @@ public final class EditorViewModel {
     private void handleShown(Input input) {
         state.set(state.get().next(input));
         if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
-            // The draft is finished, and its key may have become a directory in the meantime.
+            // If the key became a directory while it was being edited, show that directory now.
             knownDirectory.apply(node.path()).map(EditState.Viewing::new).ifPresent(state::set);
         }
     }

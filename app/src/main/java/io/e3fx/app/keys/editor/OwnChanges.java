@@ -8,8 +8,8 @@ import javafx.beans.value.ObservableValue;
 public interface OwnChanges {
 
     /**
-     * Describes how this app made a change, as a phrase that completes "You have set it…". Absent if the change is not
-     * yet known to be this app's: the watch event may arrive before the write's response.
+     * Returns a phrase that describes how this app made a change, to complete the message "You have set it…". Empty if
+     * the change is not known to be this app's, as when its watch event arrives before the write's response.
      *
      * @param key the key, which may have been removed along with a parent directory
      */

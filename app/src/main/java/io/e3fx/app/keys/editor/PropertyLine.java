@@ -6,7 +6,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 
-/** A property's name and value. If space is short the name wraps, because a truncated number is useless. */
+/** Shows a property's name and value. If space is short, the name wraps so that the value is not truncated. */
 class PropertyLine extends HBox {
 
     PropertyLine(String name, Labeled value) {

@@ -124,8 +124,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Shows and polls the key's lease. Call only for the v3 API. Hides the option for a silent refresh, because a v3
-     * TTL change never resends the value and always notifies watchers.
+     * Shows and polls the key's lease. Call only for the v3 API. Also hides the "Do not notify watchers" option,
+     * because a v3 TTL change always notifies watchers and never resends the value.
      *
      * @param open shows the lease with the given ID
      */
@@ -138,7 +138,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
         typed.setTooltip(new Tooltip(texts.get("ttl.lease.tooltip")));
     }
 
-    /** Shows only the lease and TTL stored in a snapshot, without a countdown. */
+    /**
+     * Reduces the pane to the stored lease and TTL, without a countdown or controls. Used for the keys of a snapshot.
+     */
     public void showStoredTtl() {
         isStored = true;
         getChildren().removeIf(part -> !(part instanceof PropertyLine) || part.equals(expiresRow));

@@ -30,7 +30,10 @@ public final class TtlViewModel {
         /** The change failed, or its outcome is unknown. */
         record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements State {}
 
-        /** The change was not sent because it would have corrupted binary data. */
+        /**
+         * The TTL change was not sent. It would rewrite the value, which would corrupt binary data that the v2 API
+         * cannot return intact.
+         */
         record LostBytes() implements State {}
     }
 
@@ -78,7 +81,10 @@ public final class TtlViewModel {
         }
     }
 
-    /** Whether the known TTL still applies: the node is the displayed key, with the same lease and no expiration. */
+    /**
+     * Whether the displayed TTL still applies to {@code node}. It does if the node is the same key with the same lease,
+     * and was read without its expiration time.
+     */
     boolean keepsTtl(KeyNode node) {
         return node.lease() != 0
                 && node.expiration().isEmpty()

@@ -45,7 +45,10 @@ final class TypeAhead {
         }
     }
 
-    /** Whether the keystroke is meant for the text. Others, such as window shortcuts, are not held back. */
+    /**
+     * Whether the keystroke is meant for the text editor. Other keystrokes, such as window shortcuts, are not held back
+     * during a save.
+     */
     private static boolean isForText(KeyEvent event) {
         return event.getTarget() instanceof TextView
                 && switch (event.getCode()) {

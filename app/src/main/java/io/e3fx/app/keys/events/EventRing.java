@@ -16,10 +16,10 @@ import java.util.TreeMap;
 /** A bounded buffer of the newest events of a key or subtree, without duplicates. Not thread-safe. */
 final class EventRing {
 
-    /** About as many events as a user would scroll through. */
+    /** The maximum number of buffered events, which is about as many as a user would scroll through. */
     static final int MAX_EVENTS = 1_000;
 
-    /** The limit on the total size of all values; negligible on a desktop machine. */
+    /** The maximum total size of the buffered events' values. This much memory is negligible on a desktop machine. */
     static final long MAX_VALUE_BYTES = 8L << 20;
 
     private record Id(long modRevision, Bytes key) {
@@ -80,8 +80,8 @@ final class EventRing {
     }
 
     /**
-     * Whether the event is in the watch's scope. That includes the removal of a parent directory, which produces no
-     * events for its contents.
+     * Whether the event is in the watch's scope. The removal of a parent directory is in scope too, because the keys
+     * inside it get no events of their own.
      */
     static boolean isInScope(Watch watch, Event event) {
         TreePath key = event.node().path();

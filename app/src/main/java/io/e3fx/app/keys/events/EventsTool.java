@@ -55,8 +55,8 @@ public final class EventsTool implements Tool {
         PageContext context = page.context();
         model = new EventsViewModel(
                 cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
-        // Deferred to the next pulse, so that a burst of changes does not update the tree and the list in one long
-        // stall.
+        // Update the event list in the next pulse. Updating it together with the key tree would cause one long UI stall
+        // during a burst of changes.
         cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
         Controls ui = page.controls(ID);
         view = new EventsView(
@@ -68,7 +68,8 @@ public final class EventsTool implements Tool {
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);
-        // Check again which changes are this app's own, because a write's response may arrive after its watch event.
+        // When the journal changes, recheck which events this app caused: a write's response may arrive after its watch
+        // event.
         page.scope().watch(changes.journalProperty(), _ -> {
             view.table().redraw();
             watched.publish();

@@ -24,7 +24,7 @@ import javafx.beans.property.SimpleBooleanProperty;
  */
 public final class EventsViewModel {
 
-    /** The state of the history from before the watch started. Immutable. */
+    /** The progress of reading the events that occurred before the watch started. Immutable. */
     public sealed interface Past {
         /** The API provides no history. The list is complete from {@code seenSince} on. */
         record Unavailable(Instant seenSince) implements Past {}
@@ -60,7 +60,8 @@ public final class EventsViewModel {
     private boolean isPastWanted = true;
 
     /**
-     * How many revisions to search. The initial value fills the list for the root, where each revision has an event.
+     * The number of revisions to search. Initially the capacity of the event list, which is enough to fill the list
+     * when all keys are watched, because each revision has an event.
      */
     private long maxRevisions = EventRing.MAX_EVENTS;
 
@@ -93,7 +94,7 @@ public final class EventsViewModel {
         return paused;
     }
 
-    /** Whether the view is visible. While it is not, no history is read and no list is built. */
+    /** Whether the view is visible. While it is hidden, the history is not read and the event list is not built. */
     public BooleanProperty watchedProperty() {
         return watched;
     }
@@ -126,7 +127,8 @@ public final class EventsViewModel {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
                 case WatchUpdate.Reload _ -> {
-                    // Reset the limit, so that a long search is repeated only if the user asks for it.
+                    // The history must be read again. Reset the number of revisions to search, so that a long search is
+                    // repeated only if the user asks for it.
                     maxRevisions = EventRing.MAX_EVENTS;
                     seenSince = now;
                     past = new Past.Unavailable(now);
@@ -165,7 +167,10 @@ public final class EventsViewModel {
         return all.oldest().flatMap(ObservedEvent::seenAt).orElse(seenSince);
     }
 
-    /** Reads the history, which may be long, only while the view is visible. */
+    /**
+     * Starts or cancels the history read, and updates the list. The read can take long, so it runs only while the view
+     * is visible.
+     */
     private void refresh() {
         if (!watched.get() && past instanceof Past.Reading) {
             reading.cancel();

@@ -28,8 +28,8 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
     }
 
     /**
-     * Whether the event comes from the cluster. The v3 API has no directories, so the client synthesizes events when
-     * one appears, disappears or is replaced by a key.
+     * Whether the cluster sent the event, as opposed to the client synthesizing it. v3 has no directories, so the
+     * client synthesizes an event when a directory appears, disappears or is replaced by a key.
      */
     static boolean isFromCluster(Event event) {
         return event.node() instanceof DirectoryNode

@@ -23,8 +23,8 @@ import javafx.util.Subscription;
 final class WatchedKeysViewModel implements AutoCloseable {
 
     /**
-     * The notification delay. It batches changes, and leaves time to recognize the app's own writes, whose responses
-     * may arrive after their watch events.
+     * The delay between a change and its notification. The delay batches changes. It also leaves time to recognize the
+     * app's own writes, because a write's response may arrive after its watch event.
      */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -62,7 +62,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
         return unseen.getReadOnlyProperty();
     }
 
-    /** Applies watch updates. */
+    /** Collects the updates that change a watched key, and schedules a notification for them. */
     void accept(List<WatchUpdate> updates) {
         if (marked.pathsProperty().get().isEmpty()) {
             return;

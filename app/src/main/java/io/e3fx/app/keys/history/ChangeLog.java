@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All changes from some revision until now: read from the history, then continued from the page's watch. The cost of a
- * read is unknown beforehand, and etcd scans all its revisions even if the client stops reading, so automatic reads go
- * back in small steps. Confined to the FX thread.
+ * All key changes from some past revision until now. Past changes are read from etcd's history, and new ones come from
+ * the page's watch. Confined to the FX thread.
+ *
+ * <p>Automatic history reads go back in small steps. Their cost is unknown beforehand, and etcd scans all requested
+ * revisions even if the client stops reading.
  */
 final class ChangeLog {
 
@@ -27,17 +29,20 @@ final class ChangeLog {
     static final long MAX_CHEAP_REVISIONS = 2_500;
 
     /**
-     * How many revisions further back each automatic read goes. With etcd's default {@code --max-txn-ops}, they hold at
-     * most 32,000 puts.
+     * How many revisions further back each automatic history read goes. With etcd's default {@code --max-txn-ops}, this
+     * many revisions contain at most 32,000 puts.
      */
     private static final long STEP_REVISIONS = 250;
 
-    /** The largest change in the number of keys that an automatic read may include. */
+    /**
+     * An automatic history read stops before a revision whose key count differs from the current count by more than
+     * this.
+     */
     private static final int MAX_COUNT_DIFFERENCE = 30_000;
 
     /**
-     * The most changes that all automatic reads together may receive. Each read receives the changes of the previous
-     * one again.
+     * The maximum total of changes that automatic history reads may receive. A change can count several times, because
+     * each read covers the previous read's revisions again.
      */
     private static final int MAX_CHEAP_CHANGES = 20_000;
 
@@ -112,10 +117,11 @@ final class ChangeLog {
             throws EtcdException, InterruptedException {
         long keys = count(newest);
         PastRevisions.Condition isCountNear = revision -> Math.abs(count(revision) - keys) <= MAX_COUNT_DIFFERENCE;
-        // The server also sends the revision before the first wanted one.
+        // Check one extra revision, because a history read also receives the revision before the first wanted one.
         long limit = Math.max(oldest, newest - wanted - 1);
         long low = newest - known;
-        // Count at several revisions on the way back, because a bulk load that was later deleted leaves no net change.
+        // Compare the key count at several earlier revisions, not only at the oldest. A single comparison would miss a
+        // bulk load whose keys were later deleted.
         do {
             if (low <= limit) {
                 return wanted;
@@ -135,7 +141,7 @@ final class ChangeLog {
         read(wanted, () -> past.log(top, wanted, MAX_CHANGES));
     }
 
-    /** Reads older history in search of a change at an unknown revision. */
+    /** Reads more of the older history. Use this when the number of revisions needed is unknown. */
     void extend() {
         extend(isCheap ? Long.MAX_VALUE : 2 * Math.max(revisions, 1));
     }

@@ -60,13 +60,13 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private TreePath path;
 
     /**
-     * Whether to preselect all deletions. Set if the directory no longer exists, since it may have been deleted in
-     * steps.
+     * Whether to preselect all deletions. This is set if the directory no longer exists, because its keys may have been
+     * deleted over several revisions.
      */
     private boolean selectsAll;
 
     /**
-     * Starts to read the deletions.
+     * Creates the dialog and starts searching for deleted keys.
      *
      * @param path a key, or the directory that contained the keys
      * @param restore receives the keys to restore, with their values
@@ -99,7 +99,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
         HBox scopes =
                 Nodes.row("connect-row", new Label(ui.text("scope")), Nodes.grow(scope), search, parent, everywhere);
         content().getChildren().addFirst(scopes);
-        // Enter must not trigger the default button before the filter is applied.
+        // Enter applies the filter at once. It must not trigger the default button, which would restore unfiltered
+        // keys.
         filter.setOnAction(_ -> filter(Duration.ZERO));
         restoreAll.disableProperty().bind(action().visibleProperty().not());
         deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
@@ -127,7 +128,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         }
         path = wanted.isAtOrBelow(top) ? wanted : top;
         scope.setText(path.toString());
-        // The focus must not move to the list, where a repeated Enter would restore keys.
+        // Keep the focus in the path field. In the list, pressing Enter again would restore keys.
         scope.requestFocus();
         List.of(parent, everywhere)
                 .forEach(wider ->
@@ -198,7 +199,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         showSummary();
     }
 
-    /** The selected keys, or else all keys of the selected deletions. */
+    /** Returns the selected keys or, if no key is selected, all keys of the selected deletions. */
     private List<DeletedKey> wanted() {
         return keys.getSelectionModel().isEmpty()
                 ? keys.getItems()
@@ -221,8 +222,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
     }
 
     /**
-     * Opens the revision before the deletion. Selects the innermost path that contains the wanted keys, so that
-     * restoring that path includes them all.
+     * Browses the revision before the deletion, and selects the deepest path that contains all keys to restore.
+     * Restoring that path then restores them all.
      */
     private void browse() {
         DeletedKey first = wanted().getFirst();
@@ -244,7 +245,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
         restore(wanted());
     }
 
-    /** Reads all values before the first write, so that a compaction cannot leave a deletion half restored. */
+    /**
+     * Restores the keys. All values are read before the first write, so that a compaction cannot interrupt the restore
+     * halfway.
+     */
     private void restore(List<DeletedKey> selection) {
         List<DeletedKey> wanted = List.copyOf(selection);
         if (valueBytes(wanted) > (long) DeletedValues.MAX_RESTORE_MIB << 20) {

@@ -24,7 +24,10 @@ import java.util.stream.LongStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Moves the Keys page between revisions, and marks the changes since the displayed one. Confined to the FX thread. */
+/**
+ * Switches the Keys page between revisions, and marks the keys that have changed since the displayed revision. Confined
+ * to the FX thread.
+ */
 final class TimeTravelViewModel {
 
     /**
@@ -259,8 +262,8 @@ final class TimeTravelViewModel {
     }
 
     /**
-     * Whether the event is a real write. The watch also synthesizes events for directories, and for a key whose
-     * directory of the same name was removed.
+     * Whether the event is a real write rather than one that the watch synthesized. The watch synthesizes events for
+     * directories. It also does so for a key when the directory with the same name is removed.
      */
     private static boolean isWrite(Event event) {
         return event.node() instanceof KeyRow

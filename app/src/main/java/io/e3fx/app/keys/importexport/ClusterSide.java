@@ -21,7 +21,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
-/** Compares with a directory in any open cluster, including the current one. */
+/** The side of a comparison that is read from a directory of any open cluster, including the current one. */
 final class ClusterSide implements ComparisonSide {
 
     private final ShownCluster here;

@@ -25,8 +25,8 @@ interface ComparisonSide {
     Optional<Callable<Differences>> reading(TreePlanner planner, String directory, Scope scope);
 
     /**
-     * Returns the text that names the source or the given directory in the title of the task that applies the
-     * differences.
+     * Returns the subject for the title of the task that applies the differences. The subject names the source, the
+     * given target directory or both.
      */
     String subject(String directory);
 

@@ -44,7 +44,7 @@ final class DifferencesDialog extends RequestDialog {
      * Creates the dialog.
      *
      * @param scope the initial scope, which the user can change
-     * @param start receives the task's subject and the changes to apply
+     * @param start starts the task that applies the changes; receives a name for the task's title, and the plan
      */
     DifferencesDialog(
             Page page, ComparisonSide side, Scope scope, TreePlanner planner, BiConsumer<String, Plan> start) {

@@ -36,7 +36,7 @@ public final class ExportViewModel implements AutoCloseable {
         /** The keys are being checked against the format. */
         record Preparing() implements State {}
 
-        /** The keys could not be read, or their revision was compacted meanwhile. */
+        /** The keys could not be read, or their revision was compacted during the read. */
         record ReadFailed(EtcdException failure) implements State {}
 
         /** The temporary file could not be used. */

@@ -16,7 +16,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** Compares with a file or a folder of files. */
+/** The side of a comparison that is read from a file or a folder of files. */
 final class FileSide implements ComparisonSide {
 
     private final PathField place;

@@ -8,7 +8,10 @@ import io.e3fx.keyspace.formats.Losses;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** Lists each kind of loss with the number of affected keys and a few examples. Hidden if nothing is lost. */
+/**
+ * Warns about the data that an import or export would lose. Lists each kind of loss with the number of affected keys
+ * and a few examples. Hidden if nothing is lost.
+ */
 final class LossesView extends VBox {
 
     private final Texts texts;

@@ -21,7 +21,8 @@ import java.util.concurrent.Callable;
 import javafx.scene.Node;
 
 /**
- * Compares with keys of a snapshot or an earlier revision, which are restored under their original names.
+ * The source side of a restore comparison: keys from a snapshot or an earlier revision. They are restored under their
+ * original names.
  *
  * @param paths non-overlapping keys and directories; never empty
  * @param message describes the source and destination to the user
@@ -49,7 +50,10 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
         });
     }
 
-    /** Compares with a snapshot's earlier revision. Reads the TTLs separately, to replace leases that are gone. */
+    /**
+     * Compares the cluster's keys with an earlier revision in a snapshot. Also reads the keys' TTLs, so that a restore
+     * can replace leases that no longer exist.
+     */
     private Differences compareSnapshotRevision(TreePlanner planner) throws EtcdException, InterruptedException {
         ReadBounds bounds = OperationCommands.limits().planned();
         List<Subtree> sources = new ArrayList<>();

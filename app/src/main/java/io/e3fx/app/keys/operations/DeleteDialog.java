@@ -37,7 +37,10 @@ final class DeleteDialog extends RequestDialog {
         /** Runs the confirmed plan as a task. */
         void deleteAll(Plan plan);
 
-        /** Whether the cluster accepts deletes, but not the puts that undo them. */
+        /**
+         * Whether the cluster is out of space. Such a cluster accepts deletes, but rejects the puts that would undo
+         * them.
+         */
         boolean isOutOfSpace();
     }
 
@@ -146,7 +149,8 @@ final class DeleteDialog extends RequestDialog {
         return switch (count) {
             case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
-                // If a directory is too large for its deletion to be undone, it is also too large to delete key by key.
+                // A v3 directory that is too large for undo is also too large to delete key by key. It is deleted as a
+                // whole, or not at all if one of its keys has been written since the count.
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
                         texts.get(

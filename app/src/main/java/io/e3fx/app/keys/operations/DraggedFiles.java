@@ -140,7 +140,7 @@ final class DraggedFiles implements AutoCloseable {
             Folders.delete(folder);
             return true;
         } catch (IOException _) {
-            // The operating system eventually cleans up its temporary folder.
+            // Leave the files behind. The operating system eventually cleans up its temporary folder.
             return false;
         }
     }

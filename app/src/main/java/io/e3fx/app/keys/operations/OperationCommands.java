@@ -255,7 +255,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Confirms a plan and applies it as a task. */
+    /** Applies a plan as a task. On a production cluster, asks the user for confirmation first. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
         run(
                 label,

@@ -25,11 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}.
+ * The files and folders that represent keys and directories dragged out of the app. They are held in memory until they
+ * are written. Not modified after {@link #read}.
  */
 public final class OutgoingFiles {
 
-    /** Keeps the data small enough to be written to disk during a drag. */
+    /**
+     * The limits on the number and total size of the dragged keys. They are low, because the files must be written
+     * during the drag.
+     */
     static final ReadBounds BOUNDS = new ReadBounds(200, 4L * 1024 * 1024);
 
     private final Path folder;
@@ -100,7 +104,7 @@ public final class OutgoingFiles {
         return folder;
     }
 
-    /** One file or folder for each key that was asked for. */
+    /** Returns the top-level file or folder for each dragged key or directory. */
     List<Path> roots() {
         return List.copyOf(roots);
     }

@@ -88,7 +88,10 @@ final class PlanPane extends VBox {
         return plan.with(onExisting());
     }
 
-    /** Returns the selected policy. If no target existed during planning, keys created since then are skipped. */
+    /**
+     * Returns the selected policy for existing keys. If the plan found no existing keys, returns {@code SKIP}, so that
+     * keys created after planning are not overwritten.
+     */
     private OnExisting onExisting() {
         return choices.getSelectedToggle() == null
                 ? OnExisting.SKIP

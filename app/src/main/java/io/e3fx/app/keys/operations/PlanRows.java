@@ -41,7 +41,8 @@ public final class PlanRows {
                     case DirectoryNode directory ->
                         directories.getOrDefault(
                                 key, new PlanItem<>(directory, target.key(), PlanItem.TargetState.FREE));
-                    // In a copy to v2, a directory marker key is planned as a directory.
+                    // Fall back to the directories: a copy to v2 turns a directory's placeholder key (KeyEntry.MARKER)
+                    // into a directory.
                     case KeyRow row ->
                         row.path().isOwn() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
                 };
@@ -54,9 +55,11 @@ public final class PlanRows {
     }
 
     /**
-     * Returns a plan that deletes directories recursively, and keys only if unchanged since they were shown.
+     * Returns a plan that deletes the rows. Directories are deleted recursively. A key is deleted only if it has not
+     * changed since it was shown.
      *
-     * @param revision the previewed v3 revision; keys that were written to a directory after it are kept and reported
+     * @param revision the v3 revision of the preview; keys that were written to a directory after that revision are
+     *     kept and reported
      */
     public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
         return Plan.deleting(rows.stream()

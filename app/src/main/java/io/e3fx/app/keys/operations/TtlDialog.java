@@ -24,7 +24,12 @@ final class TtlDialog {
 
     private TtlDialog() {}
 
-    /** Shows the dialog for at least one path. {@code hasTtl} is whether any of them expires. */
+    /**
+     * Shows the dialog.
+     *
+     * @param paths the selected paths; must not be empty
+     * @param hasTtl whether any of the paths has a TTL
+     */
     static void show(
             Window owner,
             List<TreePath> paths,

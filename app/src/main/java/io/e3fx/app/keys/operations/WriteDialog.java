@@ -62,9 +62,10 @@ final class WriteDialog extends RequestDialog {
     private final Label response = Nodes.paragraph("", "write-response");
 
     /**
-     * Prefills the form from the displayed key.
+     * Creates the dialog and prefills the form from the displayed key.
      *
-     * @param previewDelete handles a recursive v3 delete, which is guarded by the revision of its preview
+     * @param previewDelete opens the preview for a recursive v3 delete; the delete is guarded by the revision that the
+     *     preview reads
      */
     WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
         super(page.host().window(), Icon.TERMINAL, page.context().texts(), "write");

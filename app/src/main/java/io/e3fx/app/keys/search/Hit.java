@@ -51,7 +51,9 @@ public record Hit(
         return new TreeEntry(key, isDirectory, "", !isDirectory, expiration, lease, modRevision, 0);
     }
 
-    /** Returns the hit with the node's expiration; absent if the key no longer expires. */
+    /**
+     * Returns a copy with the key's current expiration, lease and mod revision, or empty if the key no longer expires.
+     */
     Optional<Hit> after(KeyNode now) {
         Optional<Instant> end = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
         return now.expires()

@@ -24,7 +24,7 @@ import java.util.Optional;
  * is valid only if every change is passed to {@link #accept}. Thread-safe.
  */
 final class NameCache {
-    /** Enough for a million names of 50 bytes. Names that do not fit are read again by each search. */
+    /** The cache size, enough for a million names of 50 bytes. Each search rereads the names that do not fit. */
     static final int MAX_BYTES = 64 << 20;
 
     static final int MAX_CHANGES = 50_000;
@@ -59,7 +59,7 @@ final class NameCache {
     /** Records a change. Returns false if the cache must be discarded instead. */
     synchronized boolean accept(Event event) {
         if (keys.revisions().isEmpty() && (event.isDelete() || event.prevNode().isEmpty())) {
-            // One v2 event can create or remove any number of directories.
+            // Discard the cache, because one v2 event can create or remove any number of directories.
             return false;
         }
         Bytes name = event.node().path().bytes();
@@ -69,14 +69,14 @@ final class NameCache {
         return changes.size() <= MAX_CHANGES;
     }
 
-    /** Reports all names, in no particular order and without values. Blocks. */
+    /** Passes all key names to the sink, in no particular order and without values. Blocks. */
     Scan.Coverage scan(TreeSink sink) throws EtcdException, InterruptedException {
         return start(sink).run();
     }
 
     private synchronized Read start(TreeSink sink) {
         if (coverage.isEmpty() && keys.revisions().isEmpty()) {
-            // A v2 scan cannot be resumed.
+            // Discard the pages of an unfinished v2 scan, because it cannot be resumed.
             pages.clear();
             bytes = 0;
         }

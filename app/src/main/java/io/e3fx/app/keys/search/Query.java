@@ -61,7 +61,10 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     /** The maximum context before the match in an excerpt. */
     private static final int CHARACTERS_BEFORE = 30;
 
-    /** Whether values have to be read. Since etcd 3.7, a keys-only listing omits leases as well as values. */
+    /**
+     * Whether the search must read values. The TTL filter needs them too, because a keys-only listing omits leases
+     * since etcd 3.7.
+     */
     boolean wantsValues() {
         return wantsTime() || filter.minBytes() > 0 || (words.isPresent() && place != Place.NAMES);
     }
@@ -108,8 +111,8 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     }
 
     /**
-     * Matches against the full path, but the match must end in the last segment. Otherwise everything below a matching
-     * directory would match too.
+     * Whether the pattern matches the node's full path with a match that ends in the last segment. Without that
+     * condition, every key below a matching directory would match too.
      */
     private boolean isInName(KeyNode node) {
         return isInName(node, node.path().bytes().text())

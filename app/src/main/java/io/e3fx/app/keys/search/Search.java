@@ -77,7 +77,10 @@ final class Search implements TreeSink {
     private Bytes last = Bytes.EMPTY;
     /** Whether the hits include every possible completion of the prefix's last path segment. */
     private volatile boolean hasAllSegments;
-    /** The directory of the previous key; absent if the store reports its directories itself. */
+    /**
+     * The directory of the last scanned v3 key, tracked so that its parent directories are not matched again. Absent in
+     * v2, where the scan itself reports directories.
+     */
     private volatile Optional<TreePath> openDirectory = Optional.empty();
 
     /**
@@ -129,7 +132,10 @@ final class Search implements TreeSink {
         return prefix.isPresent();
     }
 
-    /** Scans all keys of the directory, from the cache if names suffice. Blocks; interruption cancels it. */
+    /**
+     * Scans all keys of the directory. Uses the name cache if the query needs no values. Blocks; interruption cancels
+     * it.
+     */
     End run(KeyAccess keys, NameCache names) throws EtcdException, InterruptedException {
         return read(
                 keys,
@@ -138,7 +144,9 @@ final class Search implements TreeSink {
                         .size());
     }
 
-    /** Finds the keys with the prefix, stopping at the page that reaches the limit. Blocks; interruptible. */
+    /**
+     * Finds the keys with the prefix, reading pages until {@code limit} keys have been scanned. Blocks; interruptible.
+     */
     End complete(KeyAccess keys, KeyTree known, long limit) throws EtcdException, InterruptedException {
         Bytes start = prefix.orElseThrow();
         TreePath parent = TreePath.of(start, query.separator()).parent();
@@ -160,7 +168,8 @@ final class Search implements TreeSink {
                         .size());
         hasAllSegments = end instanceof End.Done;
         if (end instanceof End.FirstPage) {
-            // One large directory may have filled the page, so add its siblings from the loaded tree.
+            // The keys of one large directory may have filled the first page, so add that directory's siblings from the
+            // loaded tree.
             matchLoaded(known, parent, child -> child.isDirectory() && found.size() < MAX_HITS);
             progressed.run();
             hasAllSegments = lastSubdirectory().isPresent() && new Siblings().readAll(keys);
@@ -168,7 +177,10 @@ final class Search implements TreeSink {
         return end;
     }
 
-    /** Returns the directory, at the level of the typed segment, that contains the last key read. */
+    /**
+     * Returns the directory that completes the typed path and contains the last key read. For the typed path
+     * {@code /a/b} and the key {@code /a/bc/d/e}, that is {@code /a/bc}.
+     */
     private Optional<TreePath> lastSubdirectory() {
         int end = last.indexOf(query.separator(), prefix.orElseThrow().size());
         return end <= 0 ? Optional.empty() : Optional.of(TreePath.of(last.slice(0, end), query.separator()));
@@ -319,13 +331,16 @@ final class Search implements TreeSink {
         return next != null && next.isAtOrBelow(parent);
     }
 
-    /** Finds the completions after the first page, skipping the contents of each directory. */
+    /**
+     * Finds the completions of a typed path that lie beyond the first page of keys. Skips the contents of each
+     * directory.
+     */
     private final class Siblings implements Scan.Sink<KeyEntry> {
         private static final Bytes HIGHEST_BYTE = Bytes.of(new byte[] {-1});
         private Bytes after = Bytes.EMPTY;
         private long walkedKeys;
 
-        /** Reads all remaining completions. Returns false if a limit stopped the read early. */
+        /** Reads the remaining completions of the typed path. Returns false if a limit stopped the read early. */
         boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
             KeyRange range = KeyRange.withPrefix(prefix.orElseThrow());
             for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {

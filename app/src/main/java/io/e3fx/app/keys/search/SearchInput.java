@@ -56,10 +56,10 @@ record SearchInput(
         }
     }
 
-    /** When keys were changed. */
+    /** A filter on when a key was last modified. */
     enum Change {
         ANY,
-        /** Since the page of the cluster was opened. */
+        /** Matches keys that were modified since the cluster's page was opened. */
         SINCE_OPENED
     }
 
@@ -74,7 +74,8 @@ record SearchInput(
     }
 
     /**
-     * Returns the key prefix to look up; empty unless the text is a path in the directory and no option needs a scan.
+     * Returns the key prefix if the search is a plain prefix lookup. Returns empty if the text is not a path in the
+     * searched directory, or if an option requires a scan.
      */
     Optional<Bytes> prefix(char separator) {
         boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);

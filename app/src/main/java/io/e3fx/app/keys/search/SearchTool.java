@@ -198,7 +198,10 @@ public final class SearchTool {
         press.consume();
     }
 
-    /** Opens the typed key or the first result. A path without results is opened too: it may be hidden or deleted. */
+    /**
+     * If Enter was pressed, opens the typed key or else the first result. A typed path is opened even without results,
+     * because its key may be hidden or deleted.
+     */
     private void openIfPending() {
         List<Hit> hits = list().getItems();
         if (!isOpenPending || (hits.isEmpty() && model.state() instanceof State.Running)) {
@@ -234,7 +237,10 @@ public final class SearchTool {
         isFocusPending = page.cluster().editor().stateProperty().get().shown().isEmpty();
     }
 
-    /** Notifies the search if an opened hit turns out to be a directory, which a partial or stale search can miss. */
+    /**
+     * Notifies the search model if an opened result turns out to be a directory. A partial or stale search can mistake
+     * a directory for a key.
+     */
     private void noteShownDirectory() {
         page.cluster()
                 .editor()

@@ -169,7 +169,8 @@ final class SearchView extends BorderPane {
                             hits.stream().map(Hit::entry).toList(),
                             (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
         } else if (keys.selectionProperty().get().keys().size() > 1) {
-            // Commands must not act on a selection that is no longer visible.
+            // No hit is selected any more. Reduce the page's selection to one key, so that commands do not act on a
+            // selection that the user cannot see.
             keys.select(keys.selectedProperty().get());
         }
     }

@@ -186,7 +186,7 @@ final class SearchViewModel implements AutoCloseable {
         repeat.run();
     }
 
-    /** Reports a directory that the search may not have seen. */
+    /** Notifies the search that the path is a directory, so that a hit of the same name is listed inside it. */
     void noteDirectory(TreePath path) {
         search.ifPresent(current -> current.noteDirectory(path));
         update();
@@ -204,7 +204,10 @@ final class SearchViewModel implements AutoCloseable {
         }
     }
 
-    /** Applies watch updates. The first index seen is recorded as the one at which the page was opened. */
+    /**
+     * Applies watch updates. Also records the index at which the watch first became live, for the filter that matches
+     * keys modified since the page was opened.
+     */
     void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {
             switch (update) {

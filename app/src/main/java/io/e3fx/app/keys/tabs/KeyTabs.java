@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
 
-    /** More tabs would be unmanageable. Beyond this limit, the least recently shown tab is closed. */
+    /**
+     * The maximum number of tabs, which keeps the tab bar manageable. Opening one more closes the least recently shown
+     * tab.
+     */
     public static final int MAX_TABS = 30;
 
     /**

@@ -56,8 +56,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * The overflow width at the last layout. The active tab is revealed only when this changes, so that manual
-     * scrolling is not undone.
+     * How much wider than this view the tabs were at the last layout. The strip scrolls to the active tab only when
+     * this value changes, so that manual scrolling is not undone.
      */
     private double excess;
 

@@ -52,7 +52,8 @@ public final class KeyTabsViewModel {
     /**
      * Reopens saved tabs. The saved active tab is shown unless the user has already navigated elsewhere.
      *
-     * @param first the path shown when a cluster is opened; its preview tab is closed in favour of the saved one
+     * @param first the path shown when a cluster is opened; its preview tab is closed when the saved active tab is
+     *     shown
      */
     public void reopen(OpenTabs before, TreePath first) {
         boolean isUntouched =
@@ -68,12 +69,12 @@ public final class KeyTabsViewModel {
         set(tabs.get().close(isClosed));
     }
 
-    /** Shows the tab to the right, or the first one after the last. */
+    /** Shows the tab to the right, wrapping around. */
     public void next() {
         tabs.get().neighbour(1).ifPresent(this::show);
     }
 
-    /** Shows the tab to the left, or the last one before the first. */
+    /** Shows the tab to the left, wrapping around. */
     public void previous() {
         tabs.get().neighbour(-1).ifPresent(this::show);
     }

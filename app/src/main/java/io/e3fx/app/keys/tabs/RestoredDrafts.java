@@ -21,7 +21,10 @@ public final class RestoredDrafts implements Drafts.Listener {
         joined = page.context().drafts().join(clusterId, page.cluster().editor(), this);
     }
 
-    /** Releases the drafts to another page, or leaves them stored for next time. */
+    /**
+     * Stops persisting this page's drafts. They pass to another page of the same cluster, or stay on disk until the
+     * cluster is opened again.
+     */
     public void close() {
         joined.unsubscribe();
     }

@@ -53,7 +53,10 @@ public final class RestoredTabs {
         remembering.unsubscribe();
     }
 
-    /** Returns the paths that the cluster reports as missing. A path that cannot be read may still exist. */
+    /**
+     * Returns the paths that the cluster reports as missing. A path that cannot be read is not included, because it may
+     * still exist.
+     */
     private Set<TreePath> gone(OpenTabs before) throws InterruptedException {
         Set<TreePath> gone = new HashSet<>();
         for (TreePath path : before.paths()) {

@@ -33,7 +33,10 @@ public final class DirectoryCounts {
 
     private static final int MAX_CACHED = 5_000;
 
-    /** With fewer keys than this, the duration of a v3 count is mostly network latency, not server work. */
+    /**
+     * A v3 count of fewer keys than this needs only a short pause afterwards, because its duration is mostly network
+     * latency, not server work.
+     */
     private static final int FEW_KEYS = 1_000;
 
     private static final int FIRST_PAUSE_FACTOR = 4;
@@ -124,7 +127,8 @@ public final class DirectoryCounts {
         if (event.node() instanceof DirectoryNode) {
             return event.isDelete() && isV2() ? Optional.empty() : Optional.of(count);
         }
-        // Never increase a lower bound, because the same change can be reported twice.
+        // If the count is a lower bound, do not increase it: the same create can be reported twice, which could make
+        // the bound too high.
         int added = count.precision() == Precision.AT_LEAST ? 0 : 1;
         return Optional.of(
                 new KeyCount(Math.max(0, count.keys() + (event.isDelete() ? -1 : added)), count.precision()));
@@ -165,8 +169,8 @@ public final class DirectoryCounts {
     }
 
     /**
-     * Derives the count of a loaded directory without subdirectories from its listing. In v3, this needs an earlier
-     * count request, which shows whether the user may read all of the keys.
+     * Derives a directory's count from its listing, if the directory is loaded and has no subdirectories. In v3, this
+     * needs an earlier count request, which shows whether the user may read all of the keys.
      */
     private Optional<KeyCount> listed(TreePath directory) {
         State state = state(directory);
@@ -197,7 +201,8 @@ public final class DirectoryCounts {
     private void count(TreePath directory) {
         isBusy = true;
         State state = state(directory);
-        // Require the count to include the last watched change: a lagging v2 member may respond without it.
+        // Treat the count as outdated unless it includes the last watched change, which a lagging v2 member may not
+        // have applied yet.
         state.changedRevision = watchedRevision;
         KeyAccess keys = source.get();
         Instant start = now();
@@ -219,8 +224,8 @@ public final class DirectoryCounts {
     }
 
     /**
-     * Pauses after a failed count, because the member may have done the work despite a timeout. A count that was denied
-     * is retried only after a refresh.
+     * Delays the next count after a failure, because even a count that timed out may have put load on the member. A
+     * count that was denied is retried only after a refresh.
      */
     private void failed(State state, EtcdException failure, Duration took) {
         boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);

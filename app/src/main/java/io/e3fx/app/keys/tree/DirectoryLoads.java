@@ -41,7 +41,10 @@ public final class DirectoryLoads {
     /** The first rows of a listing are reported as soon as this many have arrived, which is enough to fill a screen. */
     private static final int FIRST_ROWS = 50;
 
-    /** Beyond this size, a listing is reported only when it has doubled, because each report sorts all of it. */
+    /**
+     * Once a partial listing has this many rows, it is reported only each time its size doubles, because each report
+     * sorts all rows.
+     */
     private static final int MANY_ROWS = 10_000;
 
     /**
@@ -110,7 +113,10 @@ public final class DirectoryLoads {
         stale.addAll(running.keySet());
     }
 
-    /** Cancels and repeats the in-flight reads, which could otherwise run until their timeout. */
+    /**
+     * Cancels and repeats the in-flight reads after the key source has changed. Reads from the old source could
+     * otherwise run until their timeout.
+     */
     void restart() {
         running.forEach((directory, task) -> {
             task.unsubscribe();
@@ -151,7 +157,10 @@ public final class DirectoryLoads {
         return progress.values().stream().anyMatch(read -> read.children() == 0);
     }
 
-    /** Saves each child's last change for replay onto the listings in flight, which may predate the change. */
+    /**
+     * Saves a change so that it can be applied to the listings in flight, which may predate it. Only the latest change
+     * to each child of a listed directory is kept.
+     */
     void retain(KeyTree.Change change) {
         collectors.forEach((directory, collector) -> {
             if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {

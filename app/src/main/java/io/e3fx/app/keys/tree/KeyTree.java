@@ -60,7 +60,7 @@ public final class KeyTree {
 
         /**
          * Whether this change replaces the row. At the same revision, a directory replaces a key, because one
-         * transaction can create both a key and a key below it.
+         * transaction can create both {@code a} and {@code a/b}.
          */
         boolean supersedes(TreeEntry row) {
             boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
@@ -110,7 +110,10 @@ public final class KeyTree {
         return listed(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
-    /** Returns those keys that are in the tree or in a directory that is only partly loaded, sorted by path. */
+    /**
+     * Returns those of the given keys that may still exist, sorted by path. A key may exist if it is in the tree or if
+     * its directory is only partly loaded.
+     */
     List<TreePath> present(Collection<TreePath> keys) {
         return keys.stream()
                 .filter(key -> key.isRoot()
@@ -147,7 +150,11 @@ public final class KeyTree {
         return loaded(key, new Directory(etcdIndex, listing, true), List.of());
     }
 
-    /** Adds a listing and replays newer events onto it, including those evicted from the replay buffer meanwhile. */
+    /**
+     * Adds a directory's listing and replays newer events onto it.
+     *
+     * @param evicted the events that left the replay buffer while the listing was being read; they are replayed too
+     */
     KeyTree loaded(TreePath key, Directory listing, Collection<Change> evicted) {
         Draft draft = new Draft(directories);
         Children children = listing.children();

@@ -34,7 +34,10 @@ public final class KeyTreeViewModel {
         void changed(Set<TreePath> directories, Set<TreePath> keys);
     }
 
-    /** Rows that scroll out of view within this time are not loaded. */
+    /**
+     * The delay before the previews of visible rows are loaded. Rows that scroll out of view within this time are
+     * skipped.
+     */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
     private final TreePath top;
@@ -114,7 +117,7 @@ public final class KeyTreeViewModel {
         return selection.selectionProperty();
     }
 
-    /** What a command on the selection acts on; see {@link TreeSelection#targets}. */
+    /** Returns the selected paths that a command acts on; see {@link TreeSelection#targets}. */
     public List<TreePath> selectedKeys() {
         return selection.targets();
     }
@@ -162,7 +165,10 @@ public final class KeyTreeViewModel {
         selection.select(key);
     }
 
-    /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
+    /**
+     * Selects a path and expands its ancestors. Hidden v2 entries along the path are polled from now on, because the
+     * watch does not report them.
+     */
     public void reveal(TreePath key) {
         List<TreePath> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))

@@ -75,7 +75,10 @@ public final class LeaseExpirations {
                 && (last == null || !now.isBefore(last.nextRead()));
     }
 
-    /** Starts reading the given leases that are due, a few at a time. */
+    /**
+     * Starts reading the expiration of each given lease that is not cached or needs a refresh. Only a few requests run
+     * at a time.
+     */
     public void load(List<Long> leases) {
         for (long lease : leases) {
             if (inFlight.size() < MAX_IN_FLIGHT && isDue(lease)) {
@@ -112,7 +115,7 @@ public final class LeaseExpirations {
         tokens = Math.min(MAX_BURST, tokens + READS_PER_TICK);
     }
 
-    /** Marks all leases for reloading. The cached expirations remain available until then. */
+    /** Marks all leases for reloading. Each cached expiration remains available until it is reloaded. */
     void invalidateAll() {
         known.replaceAll((_, last) -> new Known(last.expiration(), Instant.MIN));
     }

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Polls keys whose changes watches do not report: hidden keys, and keys whose TTL elapsed without an event and may have
- * been refreshed. Confined to the FX thread.
+ * Polls the keys that can change without a watch event. These are v2's hidden keys, and overdue keys: those whose TTL
+ * has elapsed without an expiry event, perhaps because it was refreshed. Confined to the FX thread.
  */
 final class Rereads {
 
@@ -29,24 +29,29 @@ final class Rereads {
     /** A hidden directory with more children than this is reloaded only on request. */
     static final int MAX_HIDDEN_CHILDREN = 1000;
 
-    /** The limit on overdue keys examined per tick. */
+    /** The maximum number of keys with an elapsed TTL that one tick examines. */
     private static final int MAX_OVERDUE = 1000;
 
-    /** The limit on concurrent reads of overdue keys. */
+    /** The maximum number of concurrent reads of keys whose TTL has elapsed. */
     static final int MAX_IN_FLIGHT = 16;
 
-    /** If a directory has more overdue keys than this, the whole directory is reloaded instead of each key. */
+    /**
+     * If more keys than this are overdue in one directory, the directory is reloaded instead of each key. An overdue
+     * key is still in the tree although its TTL has elapsed.
+     */
     static final int MAX_SINGLE_READS = 16;
 
     /**
-     * The time after which an expired key counts as overdue. Members remove expired keys twice a second, and their
-     * clocks differ slightly.
+     * How long after a key's expiration time to wait for the expiry event before polling the key. The event can be
+     * late, because members remove expired keys only twice a second and their clocks differ slightly.
      */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration HIDDEN_INTERVAL = Duration.ofSeconds(10);
 
-    /** The polling interval for a key that is overdue but unchanged, which clock skew can cause. */
+    /**
+     * The polling interval for a key that still exists unchanged after its expiration time. Clock skew can cause this.
+     */
     private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
     private final Supplier<KeyAccess> access;
@@ -141,7 +146,10 @@ final class Rereads {
         });
     }
 
-    /** Whether the key's expiration has changed. If so, the key is polled without backoff when its new TTL elapses. */
+    /**
+     * Whether the key's TTL was refreshed, that is, whether the expiration that was read differs from the one in the
+     * tree.
+     */
     private boolean isRenewed(TreePath key, Lookup result) {
         return result.node()
                 .filter(node -> !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration)))

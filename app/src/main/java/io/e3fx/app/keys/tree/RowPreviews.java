@@ -38,8 +38,8 @@ public final class RowPreviews {
     public record Viewport(Supplier<Stream<TreeEntry>> visible, Runnable refresh) {}
 
     /**
-     * etcd cannot truncate values or report their sizes, so memory use is bounded by limiting the keys per request and
-     * sending one request at a time.
+     * The maximum number of values read in one request. Together with sending one request at a time, this bounds memory
+     * use, because etcd can neither truncate values nor report their sizes.
      */
     static final int MAX_KEYS_PER_REQUEST = 16;
 
@@ -74,8 +74,10 @@ public final class RowPreviews {
     /**
      * Creates a cache that loads nothing until a viewport is added.
      *
-     * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
-     * @param directoryFound receives each listed key that turns out to be a directory marker
+     * @param afterPause runs an action on the FX thread after a short pause, so that a burst of scroll events causes
+     *     only one load
+     * @param directoryFound receives each listed key whose value turns out to be the directory marker of the web tool
+     *     e3w
      */
     RowPreviews(
             Supplier<KeyAccess> access,
@@ -246,7 +248,10 @@ public final class RowPreviews {
         }
     }
 
-    /** Sends the next request immediately, unless the visible rows have changed in the meantime. */
+    /**
+     * Redraws the rows after a response and loads the next batch. If the visible rows have changed since the last
+     * request, the load is delayed by a short pause.
+     */
     private void responded() {
         refreshViewports();
         if (versions(visible()).equals(versions(lastVisible))) {

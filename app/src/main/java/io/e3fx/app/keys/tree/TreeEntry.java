@@ -43,12 +43,12 @@ public record TreeEntry(
                 node.createRevision());
     }
 
-    /** Creates an entry for a directory that is only known to exist. */
+    /** Creates an entry for a directory that is known to exist, but has not been read. */
     public static TreeEntry directory(TreePath key, long createRevision) {
         return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
 
-    /** Creates the directory entry that a directory marker key represents. */
+    /** Creates a directory entry from a marker key, which the web UI e3w stores to represent a directory. */
     static TreeEntry marked(KeyRow marker) {
         return new TreeEntry(marker.path(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }

@@ -14,7 +14,10 @@ import java.util.function.Function;
  */
 public final class TreeLines {
 
-    /** The rows directly under a directory: its children, then a placeholder if there are none or some are missing. */
+    /**
+     * The rows directly under a directory. A placeholder row follows the children if the directory is empty or
+     * incompletely listed.
+     */
     record Contents(Children children, Optional<TreeRow> placeholder) {
         static Contents of(Children children) {
             return new Contents(children, Optional.empty());
@@ -46,9 +49,10 @@ public final class TreeLines {
     }
 
     /**
-     * A line that belongs directly to a section.
+     * The location of a line in the tree.
      *
-     * @param entry absent for the section's placeholder
+     * @param section the innermost section that contains the line
+     * @param entry the line's key or directory; absent for a placeholder line
      */
     private record Spot(Section section, Optional<TreeEntry> entry, Optional<Section> inner) {}
 

@@ -123,8 +123,8 @@ public final class TreeLoader {
     }
 
     /**
-     * Marks all loaded directories as outdated, and repeats the reads in flight: at once if the source has changed,
-     * otherwise when they finish.
+     * Marks all loaded directories as outdated, and repeats the reads in flight. If the key source has changed, the
+     * reads restart at once; otherwise they finish first.
      */
     void markOutdated(boolean isNewSource) {
         if (isNewSource) {
@@ -148,8 +148,8 @@ public final class TreeLoader {
     }
 
     /**
-     * Applies events to the tree. Changes that drop out of the tree's replay buffer are saved for the listings in
-     * flight.
+     * Applies events to the tree. The tree retains only recent events, so this method saves the evicted ones for replay
+     * onto the listings that are still loading.
      */
     KeyTree.Step apply(List<Event> events) {
         KeyTree.Step step = tree.get().apply(events);
@@ -183,7 +183,9 @@ public final class TreeLoader {
                 : TreeLines.Contents.of(shown);
     }
 
-    /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */
+    /**
+     * Returns the placeholder row for an unloaded directory. If the top directory does not exist, it is shown as empty.
+     */
     private TreeRow unknown(TreePath directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
         if (progress.isEmpty() && directory.equals(top)) {
@@ -200,7 +202,7 @@ public final class TreeLoader {
         int shown =
                 tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
         if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
-            // The listing's revision is not known yet, so all retained events are replayed.
+            // The listing's revision is not known yet, so pass 0, which replays all retained events onto it.
             show(directory, new KeyTree.Directory(0, firstRows, false));
         }
         changed(directory);

@@ -17,7 +17,7 @@ public sealed interface TreeRow {
     /**
      * A key or directory.
      *
-     * @param status the placeholder that ends the partial listing of an expanded directory
+     * @param status for an expanded directory that is only partly listed, the placeholder row shown after its children
      */
     record Node(TreeEntry entry, Optional<TreeRow> status) implements TreeRow {
 
@@ -28,25 +28,25 @@ public sealed interface TreeRow {
     }
 
     /**
-     * A directory is being read.
+     * The placeholder row of a directory that is being read.
      *
      * @param children the number of children received so far
      * @param bytes the number of bytes received so far
      */
     record Loading(TreePath path, int children, long bytes) implements TreeRow {}
 
-    /** A directory has nothing to show. */
+    /** The placeholder row of a directory that has no children to show. */
     record Nothing(TreePath path, Reason reason) implements TreeRow {}
 
-    /** A directory could not be read. Activating the line retries. */
+    /** The placeholder row of a directory that could not be read. Activating the row retries the read. */
     record Unreadable(TreePath path, String problem) implements TreeRow {}
 
-    /** Why nothing is shown. */
+    /** The reason why a directory shows no children. */
     enum Reason {
         /** There are no visible children. */
         EMPTY,
 
-        /** Loading was cancelled. Activating the line retries. */
+        /** Loading was cancelled. Activating the row loads the directory again. */
         CANCELLED,
         /** The directory has more than {@link DirectoryLoads#MAX_CHILDREN} children. */
         TOO_MANY

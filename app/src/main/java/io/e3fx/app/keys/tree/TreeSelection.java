@@ -43,9 +43,9 @@ public final class TreeSelection {
     }
 
     /**
-     * Returns the selected paths that still exist, sorted. A path includes the keys below it, unless it is an
-     * {@linkplain TreePath#own own key}. A v3 key from the search results is always returned as an own key, so that a
-     * command cannot affect keys below it that the search has not shown.
+     * Returns the selected paths that still exist, sorted. A path normally includes the keys below it. A v3 key from
+     * the search results is returned as an {@linkplain TreePath#own own key}, which stands for only that key, so that a
+     * command cannot affect keys that the search has not shown.
      */
     List<TreePath> targets() {
         if (found.isEmpty()) {

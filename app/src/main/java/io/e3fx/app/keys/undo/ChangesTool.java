@@ -149,7 +149,10 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         parts.focus();
     }
 
-    /** Shows the task and draft counts on the pane's button. If the pane is closed, preselects the matching list. */
+    /**
+     * Shows the task and draft counts on the pane's button. If the pane is closed, also selects the list that it will
+     * open with: running tasks if there are any, else drafts, else applied changes.
+     */
     private void showPending(StringProperty title, int drafts) {
         int running = tasks.runningCountProperty().get();
         title.set(page.text("changes.pending", running, drafts));

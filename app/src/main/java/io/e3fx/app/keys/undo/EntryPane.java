@@ -87,8 +87,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
-        // Avoid copying the items or making the list search them for its selection, because an entry can have very
-        // many.
+        // An entry can have very many items. Clear the selection so that the list does not search the new items for it,
+        // and wrap the items instead of copying them.
         items.getSelectionModel().clearSelection();
         items.setItems(FXCollections.observableList(
                 entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));

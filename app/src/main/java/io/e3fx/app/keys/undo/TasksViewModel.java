@@ -17,10 +17,13 @@ import javafx.collections.ObservableList;
 /** The tasks of one cluster, newest first. Confined to the FX thread. */
 public final class TasksViewModel implements AutoCloseable {
 
-    /** More concurrent tasks would slow each other down and be hard to follow. */
+    /** The maximum number of concurrent tasks. More would slow each other down and be hard to follow. */
     static final int MAX_RUNNING = 8;
 
-    /** Older tasks are discarded, because each report may hold thousands of lines. */
+    /**
+     * The number of finished tasks to retain. Older ones are discarded, because each report may hold thousands of
+     * lines.
+     */
     static final int MAX_FINISHED = 50;
 
     private final Background background;

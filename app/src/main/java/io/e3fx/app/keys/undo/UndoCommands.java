@@ -54,8 +54,8 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     }
 
     /**
-     * Returns the kind of write that the undo or redo needs. The entry can be very large, so it is scanned only during
-     * a NOSPACE alarm, when deletes are allowed but puts are not.
+     * Returns the kind of write that the undo or redo needs. The kind matters only during a NOSPACE alarm, which allows
+     * deletes but not puts. At other times the entry is not scanned, because it can be very large.
      */
     private Need need(JournalEntry entry, Direction direction) {
         return page.availability().isOutOfSpace() && UndoRun.onlyDeletes(entry, direction) ? Need.DELETE : Need.PUT;

@@ -35,14 +35,14 @@ public final class ExperimentsViewModel {
     private final ObservableMap<Experiment, Report> reports = FXCollections.observableHashMap();
     private Optional<ExperimentRun> run = Optional.empty();
 
-    /** Creates the model for the cluster in the given folder, whichever process owns it. */
+    /** Creates the model for the cluster in the given folder. Another process may own the cluster. */
     public ExperimentsViewModel(Path folder, Background background, Function<ClusterException, String> problems) {
         this.problems = problems;
         this.cluster = new KnownCluster(folder);
         this.background = background;
     }
 
-    /** Describes a command that failed in the owner process. */
+    /** Returns the function that converts the failure of a cluster command to a message for the user. */
     Function<ClusterException, String> problems() {
         return problems;
     }

@@ -9,12 +9,15 @@ import java.util.List;
  */
 record LogBuffer(String text) {
 
-    /** Enough for several thousand lines. A member's log file is at most 4 MiB. */
+    /**
+     * The maximum length of the retained text, enough for several thousand lines. The member's log file can be larger,
+     * up to 4 MiB.
+     */
     static final int MAX_CHARACTERS = 500_000;
 
     static final LogBuffer EMPTY = new LogBuffer("");
 
-    /** Appends the lines, and drops the oldest ones if the limit is exceeded. */
+    /** Appends the lines, and drops the oldest ones if the text exceeds {@code MAX_CHARACTERS}. */
     LogBuffer with(List<String> lines) {
         if (lines.isEmpty()) {
             return this;

@@ -86,7 +86,10 @@ final class LogsViewModel implements AutoCloseable {
         reading.cancel();
     }
 
-    /** Reloads the tail of the log instead of resuming, because a cancelled read may have lost lines. */
+    /**
+     * Cancels the current read, and starts a new one if the view is visible and following. The new read reloads the
+     * tail of the log, because the cancelled read may have lost lines.
+     */
     private void read() {
         reading.cancel();
         if (isVisible && follows.get()) {

@@ -10,7 +10,10 @@ import java.util.Optional;
 /** Counts the changes of one watch by key and by prefix, and reports when they exceed a limit. Thread-safe. */
 public final class ActivityMeter {
 
-    /** A measurement stops if one sliding window has more changes than this, or more bytes than {@link #MAX_BYTES}. */
+    /**
+     * The maximum number of changes in the 10-second sliding window. A measurement stops if the window exceeds this
+     * limit or {@link #MAX_BYTES}.
+     */
     public static final int MAX_CHANGES = 200_000;
 
     public static final long MAX_BYTES = 100 << 20;
@@ -60,7 +63,7 @@ public final class ActivityMeter {
         WriteCounts counts = new WriteCounts(change.isDelete() ? 0 : 1, change.isDelete() ? 1 : 0, change.bytes());
         keys.add(key, counts);
         prefixes.add(prefix, counts);
-        // As in the tree, a leading separator is not a level.
+        // Skip a leading separator. As in the key tree, it does not form a directory of its own.
         int end = key.indexOf(separator, Math.max(1, prefix.size()));
         for (int depth = 0; end >= 0 && depth < MAX_DEPTH; depth++) {
             prefixes.add(key.slice(0, end + 1), counts);
@@ -74,8 +77,10 @@ public final class ActivityMeter {
     }
 
     /**
-     * Ends the current second and returns the rates. If a change up to {@code clusterRevision} arrives more than
-     * {@link #MAX_LAG_SECONDS} later, {@link #add} reports {@link Stop#BEHIND}.
+     * Ends the current one-second interval and returns the rates.
+     *
+     * @param clusterRevision the revision that the watch must reach within {@link #MAX_LAG_SECONDS}; if its changes
+     *     arrive later, {@link #add} reports {@link Stop#BEHIND}
      */
     synchronized Rates endSecond(long clusterRevision) {
         clusterRevisions.add(clusterRevision);

@@ -17,7 +17,10 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Measures a cluster's writes with one watch. The session's status polls reveal a lagging watch or a stale member. */
+/**
+ * Measures a cluster's write rates with one watch. Uses the session's status polls to detect that the watch lags or
+ * that the watched member is stale.
+ */
 public final class ClusterActivity {
 
     private final V3Calls calls;
@@ -44,7 +47,8 @@ public final class ClusterActivity {
             int staleSeconds = 0;
             for (long second = 1; staleSeconds < ActivityMeter.MAX_LAG_SECONDS; second++) {
                 boolean isDone = clock.awaitDone(Duration.ofSeconds(second).minus(clock.since(startNanos)), reader);
-                // Report an incomplete last second too, because it shows what exceeded the limit.
+                // Report the last second even if it is incomplete, because it shows which writes exceeded the traffic
+                // limit.
                 sink.accept(meter.endSecond(cluster.newestIndex()));
                 if (isDone) {
                     return reader.get();

@@ -12,24 +12,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Ranks names by their writes in a sliding window. Every name in the window is counted, so the ranking is exact, and
- * the caller must limit {@link #heapBytes}. Not thread-safe.
+ * Ranks keys or prefixes by their writes in a sliding window. The ranking is exact, because each of them has its own
+ * counter. Memory use is therefore unbounded, so the caller must limit {@link #heapBytes}. Not thread-safe.
  */
 public final class TopWrites {
 
     public static final int WINDOW_SECONDS = 10;
     public static final int HISTORY_SECONDS = 60;
 
-    /** The number of rows for each measure. */
+    /** The maximum number of rows in each ranking: by puts, by deletes and by bytes. */
     public static final int MAX_ROWS = 100;
 
     private static final int COUNTER_BYTES = 160;
 
     /**
-     * A key or a prefix.
+     * The writes to one key or prefix.
      *
-     * @param counts the writes in the window
-     * @param history the writes of each second, oldest first; it starts one window before the row was first listed
+     * @param counts the writes in the sliding window
+     * @param history the writes of each second, oldest first, starting one window length before the row entered the
+     *     ranking
      */
     public record Row(Bytes name, WriteCounts counts, List<WriteCounts> history) {
 
@@ -52,19 +53,19 @@ public final class TopWrites {
         window.merge(name, counts, WriteCounts::plus);
     }
 
-    /** Returns a name's writes in the window, which includes the current second. */
+    /** Returns the writes to a key or prefix in the sliding window, which includes the current second. */
     WriteCounts counts(Bytes name) {
         return window.getOrDefault(name, WriteCounts.NONE);
     }
 
-    /** An estimate of the counters' size. */
+    /** Returns the estimated memory use of the counters. */
     long heapBytes() {
         return heapBytes;
     }
 
     /**
-     * Ends the current second and returns the top rows by each measure, ordered by name. If there is space, an idle row
-     * stays listed until its history contains no writes.
+     * Ends the current second and returns the top rows by puts, deletes and bytes, ordered by name. While there are
+     * fewer than {@code MAX_ROWS} rows, an idle row stays listed until its history contains no writes.
      */
     List<Row> endSecond() {
         seconds.add(current);

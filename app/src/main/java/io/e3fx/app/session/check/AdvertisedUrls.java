@@ -29,7 +29,8 @@ final class AdvertisedUrls {
     }
 
     /**
-     * Returns the unresponsive members whose advertised URL could be mapped to another address.
+     * Returns the members that do not respond at their advertised URL. Each comes with a suggested address: the host
+     * that the user entered, with the advertised port.
      *
      * @param respondingId the ID of the member that has just responded at the entered address
      */

@@ -25,11 +25,11 @@ public final class ApiSearch {
     private ApiSearch() {}
 
     /**
-     * Selects v2 if the cluster has no v3 API or has only v2 keys, and otherwise v3. An API that rejects the user is
-     * preferred over an empty API, but not over an API with keys. Blocks.
+     * Selects the API to open: v2 if the cluster has no v3 API or has only v2 keys, and otherwise v3. An API with keys
+     * ranks first, then one that denies access, then an empty one. Blocks.
      *
-     * @return empty if v3 does not respond and v2 is not in use, because the keys may be behind a proxy that blocks
-     *     gRPC
+     * @return empty if v3 does not respond and v2 is not in use. An empty v2 is not selected, because a proxy that
+     *     blocks gRPC may be hiding v3 keys
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
         Use v2 = use(access.with(ApiVersion.V2), true);
@@ -50,8 +50,8 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
-                // The start directory may be mistyped. If v2 has other keys, prefer v2, which reports the mistake; v3
-                // would just show an empty prefix.
+                // The start directory was not found and may be mistyped. If v2 has other keys, rank it above an empty
+                // API: v2 reports the mistake, whereas v3 would just show an empty prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && use(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
@@ -59,7 +59,8 @@ public final class ApiSearch {
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
-            // Without a quorum, a v3 login or listing fails even though the API is enabled.
+            // Do not treat a lost quorum as an unavailable API: it makes a v3 login or listing fail even though v3 is
+            // enabled.
             return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }

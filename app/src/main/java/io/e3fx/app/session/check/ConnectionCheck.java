@@ -46,7 +46,10 @@ public final class ConnectionCheck {
     /** The connect and response timeout, long enough for an intercontinental link. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
-    /** Bounds the time spent probing members. Clusters normally have fewer voters. */
+    /**
+     * The maximum number of members to probe, which bounds the duration of the check. Clusters normally have fewer
+     * voters.
+     */
     private static final int MAX_MEMBERS = 9;
 
     private static final String KEYS = "/v2/keys";
@@ -281,8 +284,8 @@ public final class ConnectionCheck {
 
     private ConnectionFinding v3Finding(EtcdException failure, String version) {
 
-        // Logging in requires a quorum, so a member's local data can be offered only on a connection without a
-        // password.
+        // The NoQuorum finding offers to read a member's local data. That works only without credentials, because
+        // logging in requires a quorum.
         if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
             return new ConnectionFinding.NoQuorum();
         }
@@ -350,7 +353,8 @@ public final class ConnectionCheck {
             List<ConnectionFinding.UnreachableMember> elsewhere =
                     new AdvertisedUrls(found, client).elsewhere(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
-            // Suggest no mapping for a member whose address the user entered: that member is simply down.
+            // Suggest no address mapping if the user entered the advertised addresses of all unreachable members. Those
+            // members are simply down.
             if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {

@@ -19,7 +19,7 @@ public final class Clients {
         return ClusterClients.open(access.api(), access.endpoints(), options);
     }
 
-    /** A client of the v2 API, which also sends any other HTTP/1.1 request. */
+    /** Opens a v2 client, which can also send arbitrary HTTP/1.1 requests. */
     public static V2Client v2(List<Endpoint> endpoints, ClientOptions options) {
         return new V2Client(endpoints, options);
     }

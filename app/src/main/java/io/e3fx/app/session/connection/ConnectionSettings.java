@@ -220,8 +220,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns a copy that logs in as the given user. In v2, a restricted user starts at the first readable directory,
-     * because the cluster rejects any read of its ancestors.
+     * Returns a copy that logs in as the given user. For a restricted v2 user, the start directory becomes the first
+     * directory that the user may read, because the cluster rejects any read of its ancestors.
      */
     public ConnectionSettings as(Credentials login, Accounts accounts) {
         TreePath directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
@@ -301,14 +301,14 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the storage keys for per-address data. They include the SSH host, because the same URL behind another
-     * host is another cluster.
+     * Returns the identifiers under which the app stores data about each endpoint. They include the SSH host, because
+     * the same URL behind another host is another cluster.
      */
     public List<String> places() {
         return endpoints.stream().map(endpoint -> endpoint + tunnelSuffix()).toList();
     }
 
-    /** Returns the suffix that names the tunnel after an address; empty for a direct connection. */
+    /** Returns the text that is appended to an address to identify the tunnel; empty for a direct connection. */
     public String tunnelSuffix() {
         return route().map(Route::suffix).orElse("");
     }
@@ -364,7 +364,7 @@ public record ConnectionSettings(
                 : options;
     }
 
-    /** Returns the initial state of the write rule. */
+    /** Returns whether the connection initially allows writes or is read-only. */
     public ConnectionWriteRule.State writing() {
         return cautions.contains(WriteCaution.READ_ONLY)
                 ? ConnectionWriteRule.State.READ_ONLY
@@ -382,8 +382,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the key's path, split at this connection's separator. The path is never marked as an
-     * {@linkplain TreePath#own own key}.
+     * Returns the key's path, split at this connection's separator. Even if a directory has the same name, the path is
+     * not marked as that directory's {@linkplain TreePath#own own key}.
      */
     public TreePath path(Key key) {
         return TreePath.of(key.bytes(), separator());

@@ -27,7 +27,7 @@ public final class ConnectionWriteRule implements WriteRule {
         return state.get();
     }
 
-    /** Allows all writes from now on, except to a snapshot. */
+    /** Makes a read-only connection writable. Has no effect on a connection to a snapshot file. */
     public void allow() {
         state.compareAndSet(State.READ_ONLY, State.ALLOWED);
     }

@@ -49,8 +49,8 @@ public final class FailureMessages implements Function<EtcdException, String> {
     }
 
     /**
-     * Describes an unreachable cluster. The client treats gRPC UNAVAILABLE as a member being down, but the details may
-     * give a more specific reason.
+     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. It may have one because
+     * the client reports a gRPC UNAVAILABLE status as a member being down.
      */
     private String unreachable(String details) {
         if (details.contains(FailureText.NO_HTTP2)) {

@@ -8,7 +8,10 @@ import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
-/** A listing that stops at the directory's first child. */
+/**
+ * Finds the first child of a directory. This class is also an exception, which is thrown to abort the listing at that
+ * child.
+ */
 public final class FirstChild extends RuntimeException implements Listing {
     private static final long serialVersionUID = 1;
 

@@ -12,17 +12,22 @@ public final class Format1 {
     /** A byte that is not valid UTF-8 is stored as an unpaired surrogate, U+DC00 plus the byte. */
     private static final Pattern BYTE = Pattern.compile("[\uDC80-\uDCFF]");
 
-    /** In a stored path, this mark follows each part that does not belong to the actual key. */
+    /**
+     * An invisible character in a stored path. It follows each part of the path that does not belong to the actual key.
+     */
     private static final String MARK = "\u2060";
 
-    /** A variation selector at the start of a path selects one of {@link TreePath#SEPARATORS}. */
+    /**
+     * Matches the Unicode variation selector at the start of a stored path. It encodes which of
+     * {@link TreePath#SEPARATORS} the path uses.
+     */
     private static final Pattern SEPARATOR = Pattern.compile("/([\uFE01-\uFE06])" + MARK);
 
     private static final char FIRST_SELECTOR = '\uFE00';
 
     private Format1() {}
 
-    /** The bytes of a stored value. */
+    /** Decodes a value that was stored in format 1. */
     public static Bytes value(String stored) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Matcher escape = BYTE.matcher(stored);
@@ -34,7 +39,7 @@ public final class Format1 {
         return Bytes.of(bytes.toByteArray()).concat(Bytes.of(stored.substring(at)));
     }
 
-    /** The key of a stored path. */
+    /** Decodes a path that was stored in format 1. */
     public static TreePath key(String stored) {
         if (stored.equals("/")) {
             return TreePath.ROOT;

@@ -5,9 +5,12 @@ import java.util.Set;
 
 /** A capability or behaviour of a keyspace. Features check traits instead of the API version. */
 public enum Trait {
-    /** Directories are entries: they can be created, be empty and have a TTL. Otherwise they are a view of prefixes. */
+    /**
+     * Directories are stored entries: they can be created, be empty and have a TTL. Without this trait, a directory is
+     * only a key prefix.
+     */
     DIRECTORIES,
-    /** Keys are normalized paths and values are text. Otherwise both are arbitrary bytes. */
+    /** Keys are normalized paths and values are text. Without this trait, both are arbitrary bytes. */
     TEXT_PATHS,
     /** A TTL can be renewed without notifying watchers. */
     SILENT_REFRESH,

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
 
-    /** A key without its value. */
+    /** A deleted key. Only the size of its value is kept. */
     public record DeletedKey(TreePath key, long deletedRevision, int valueBytes, boolean hasLease) {
         /** The last revision at which the key existed. */
         public long lastRevision() {

@@ -24,7 +24,10 @@ final class DeletionCollector {
     private final Map<TreePath, DeletedKey> byKey = new HashMap<>();
     private long keyBytes;
 
-    /** The revision of the newest deletion that was truncated, or 0. */
+    /**
+     * The revision of the newest deletion from which keys were dropped to stay within the limits, or 0 if none were
+     * dropped.
+     */
     private long cutRevision;
 
     private int omittedCount;
@@ -54,7 +57,7 @@ final class DeletionCollector {
         return all.reversed();
     }
 
-    /** Whether keys were dropped. */
+    /** Whether keys were dropped because the limit on their number or total size was exceeded. */
     boolean isCut() {
         return cutRevision > 0;
     }

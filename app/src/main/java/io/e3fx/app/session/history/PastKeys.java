@@ -33,7 +33,7 @@ public final class PastKeys {
     /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
     public static final int MAX_DELETED_KEYS = 250_000;
 
-    /** The maximum total size of the listed key names. */
+    /** The maximum total size of the key names in a list of deleted keys. */
     public static final int MAX_DELETED_KEY_MIB = 32;
 
     private static final int PROGRESS_CHANGES = 1_000;
@@ -75,7 +75,10 @@ public final class PastKeys {
         this.history = history;
     }
 
-    /** Returns a view that reports, on the reading thread, how many changes it has received. */
+    /**
+     * Returns a view of this history that passes the number of changes read so far to {@code progress}, on the reading
+     * thread.
+     */
     public PastKeys withProgress(LongConsumer progress) {
         AtomicLong count = new AtomicLong();
         return new PastKeys(
@@ -113,7 +116,10 @@ public final class PastKeys {
         return newest.found(read(place, maxRevisions, newest::add));
     }
 
-    /** The keys at or below a path that do not exist now, grouped by their last deletion. */
+    /**
+     * Returns the deleted keys at or below a path, grouped by the deletion that last removed them. Omits keys that
+     * exist again.
+     */
     public Deletions deleted(TreePath path, long maxRevisions) throws EtcdException, InterruptedException {
         DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
 
@@ -158,7 +164,7 @@ public final class PastKeys {
         return isNew ? Event.create(node) : Event.put(node, Optional.empty());
     }
 
-    /** The newest changes, within bounds. Confined to one thread. */
+    /** Collects the newest changes, up to the limits in {@code BOUNDS}. Confined to one thread. */
     private static final class Newest {
         private final Deque<Event> changes = new ArrayDeque<>();
         private long bytes;

@@ -11,7 +11,10 @@ public interface PastRevisions {
     }
 
     record Range(long oldest, long newest) {
-        /** Finds the first revision that meets a condition, which must fail at the oldest and hold at the newest. */
+        /**
+         * Finds the first revision that meets the condition. The condition must be false at the oldest revision and
+         * true at the newest.
+         */
         public long bisect(Condition condition) throws EtcdException, InterruptedException {
             if (newest - oldest <= 1) {
                 return newest;

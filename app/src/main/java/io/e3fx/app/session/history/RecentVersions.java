@@ -25,7 +25,7 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
     public enum End {
         /** The oldest listed version created the key. */
         CREATED,
-        /** Older versions exceed the limits. */
+        /** The history has reached {@code MAX_VERSIONS} or {@code MAX_VALUE_BYTES}. */
         LIMIT,
         /** Older versions have not been read yet. */
         PENDING,
@@ -43,8 +43,8 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
     }
 
     /**
-     * Adds the key's current version. Discards the known history unless that version is the newest known version or
-     * directly follows it.
+     * Returns this history with the key's current version added. Keeps the older versions only if {@code current} is
+     * the newest of them or directly follows it.
      */
     public RecentVersions then(KeyEntry current) {
         KeyEntry newest = versions.getFirst();
@@ -62,7 +62,7 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
         return next.end == End.PENDING && end == End.COMPACTED ? new RecentVersions(next.versions, end) : next;
     }
 
-    /** Reads the pending versions. Blocks. */
+    /** Reads the older versions that have not been read yet. Blocks. */
     public RecentVersions complete(PastRevisions revisions) throws InterruptedException {
         RecentVersions known = this;
         while (known.end == End.PENDING) {

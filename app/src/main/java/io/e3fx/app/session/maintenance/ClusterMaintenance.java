@@ -76,10 +76,10 @@ public final class ClusterMaintenance {
     /** The size of a member's database before and after defragmentation. */
     public record Defragmented(String member, long bytesBefore, long bytesAfter) {}
 
-    /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
+    /** Looks up the members' space quotas, because the Status response includes the quota only since etcd 3.6. */
     public interface Quotas {
 
-        /** Reads the quota from the member. */
+        /** Reads the quota from the member. Returns empty if the quota is unknown. */
         OptionalLong read(ObservedMember member) throws InterruptedException;
     }
 

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if that database is
- * stale.
+ * stale, so an outdated snapshot is requested again from the next member.
  */
 record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
 
@@ -57,8 +57,8 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     }
 
     /**
-     * Returns the cluster's revision, or empty if linearizable reads fail. That is not an error, because a cluster in
-     * this state needs a backup most.
+     * Returns the cluster's revision, or empty if linearizable reads fail. Such a failure does not stop the download,
+     * because an unhealthy cluster needs a backup most.
      */
     private OptionalLong clusterRevision() throws RejectedException, InterruptedException {
         try {
@@ -71,7 +71,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         }
     }
 
-    /** Replaces the file only with a verified snapshot. */
+    /** Downloads the member's snapshot, and replaces the target file only after the snapshot has been verified. */
     private Outcome save(ObservedMember member, OptionalLong required)
             throws EtcdException, IOException, InterruptedException {
         Path unverified = file.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");

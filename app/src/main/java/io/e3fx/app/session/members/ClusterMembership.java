@@ -29,7 +29,8 @@ public final class ClusterMembership {
         record Applied(List<Member> members) implements Outcome {}
 
         /**
-         * Nothing was sent: the current plan has an obstacle or differs from the confirmed one, or the user cancelled.
+         * The change was not sent, because it is no longer safe, its effect differs from what the user confirmed, or
+         * the user cancelled.
          */
         record NotSent(MembershipPlan current) implements Outcome {}
 
@@ -68,8 +69,8 @@ public final class ClusterMembership {
             return new Outcome.NotSent(plan);
         }
         V3Client receiver = client.via(endpoint(plan.receivers().getFirst()));
-        // The polled member list may be stale. Read it again from the receiver, which has just served a linearizable
-        // read.
+        // The polled member list may be stale, so read it again from the member that will receive the change. That
+        // member is up to date, because it has just served a linearizable read.
         if (!hasSameRoles(cluster, receiver.members().value()) || isCancelled.getAsBoolean()) {
             return new Outcome.NotSent(plan);
         }
@@ -99,8 +100,8 @@ public final class ClusterMembership {
             var _ = pollClient.via(endpoint(member)).confirm();
             return Optional.empty();
         } catch (EtcdException failure) {
-            // A rejection shows that the member has caught up: only then does etcd check permissions and the CORRUPT
-            // alarm.
+            // A member that rejects the read is not stalled: etcd checks permissions and the CORRUPT alarm only after
+            // the member has caught up with the leader.
             return failure instanceof RejectedException ? Optional.empty() : Optional.of(member.id());
         }
     }

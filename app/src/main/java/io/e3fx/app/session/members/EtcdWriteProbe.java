@@ -25,7 +25,12 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     private @Nullable V3Client client;
     private boolean isClosed;
 
-    /** Creates the probe. {@code options} must omit the session's cluster identity, which may track v2 indexes. */
+    /**
+     * Creates the probe.
+     *
+     * @param options must not contain the session's cluster identity, because that identity may track v2 indexes,
+     *     whereas the probe receives v3 revisions
+     */
     public EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
         this.endpoints = endpoints;
         this.options = options;

@@ -16,11 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The keys in one member's own store, which can be read without a quorum. They may lack committed writes, so they are
- * only for display: plans, exports and backups read {@code KeyspaceSession.keys}.
+ * only for display. Plans, exports and backups use {@code KeyspaceSession.keys} instead.
  *
  * @param endpoint the member
- * @param revision the revision that it had applied, at which all keys are read
- * @param keys reports no TTLs and rejects writes
+ * @param revision the revision that the member had applied, at which all keys are read
+ * @param keys read-only access to the keys, without TTLs
  */
 public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
 

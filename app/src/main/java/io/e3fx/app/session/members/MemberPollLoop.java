@@ -50,9 +50,9 @@ public final class MemberPollLoop implements Runnable {
     /**
      * Creates the poller.
      *
-     * @param watch reopened when the credentials stop working, so that it reports the failure
+     * @param watch the key watch; it is reopened when the credentials stop working, so that it reports the failure
      * @param sink receives the state of the members
-     * @param found receives the usable endpoints, configured ones first, with the state of the member at each
+     * @param found receives the usable endpoints and their members' states; configured endpoints come first
      */
     public MemberPollLoop(
             ClusterClient client,
@@ -82,7 +82,8 @@ public final class MemberPollLoop implements Runnable {
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
                 boolean wasDenied = isDenied;
-                // If even the member list was denied, do not poll again until the user reconnects.
+                // Skip polling if the credentials were rejected and not even the member list could be read. Polling
+                // resumes when the user reconnects.
                 if (!wasDenied || !view.members().isEmpty() || !watch.isSuspended()) {
                     isDenied = false;
                     view = poll(false);
@@ -128,7 +129,8 @@ public final class MemberPollLoop implements Runnable {
                         && !member.route().report().isRunning())) {
             return view;
         }
-        // Poll again: an e3fx leader's connected peers can be derived only from two readings of its heartbeat counters.
+        // A member is unreachable, so poll again to learn whether the leader is still connected to it. For an e3fx
+        // leader, that takes two readings of its heartbeat counters.
         access.scheduler().sleep(PeerConnections.MIN_INTERVAL);
         return poll(false);
     }
@@ -150,8 +152,8 @@ public final class MemberPollLoop implements Runnable {
     }
 
     /**
-     * Reads the member's indexes and adds them to the response. A member that has reported its status counts as up even
-     * if this read fails.
+     * Reads the member's revision and Raft index, and adds them to its status response. If this read fails, returns the
+     * response unchanged, so that the member still counts as up.
      */
     private Response withIndexes(Response response) throws InterruptedException {
         if (watch.isSuspended()) {

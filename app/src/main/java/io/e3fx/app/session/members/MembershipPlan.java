@@ -14,15 +14,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a change would do to the quorum, and whether it may be made.
+ * What a membership change would do to the quorum, and whether it may be made.
  *
- * @param moved the IDs of voters that have not restarted since they gave up a peer URL. They look healthy, but may
- *     depend on connections that cannot be reopened.
+ * @param moved the IDs of voters that have not restarted since one of their peer URLs was removed. They look healthy,
+ *     but may depend on connections that cannot be reopened.
  * @param stalled the IDs of members that report a leader, but have failed a linearizable read
  */
 public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<String> moved, Set<String> stalled) {
 
-    /** A voter whose state is unknown does not count as healthy. */
+    /**
+     * The number of voters, and how many of them are healthy. A voter whose state is unknown does not count as healthy.
+     */
     public record Quorum(int voters, int healthy) {
         public int size() {
             return voters / 2 + 1;
@@ -104,7 +106,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
                         .filter(member -> !member.id().equals(change.id()))
                         .anyMatch(member -> !Collections.disjoint(member.route().peerUrls(), change.peerUrls()));
             case NOT_LEARNER -> isPromotion && !targetIs(ObservedMember::isLearner);
-            // etcd compares only log positions, so it would promote a learner that has caught up and then stopped.
+            // etcd does not check this: it would promote a learner that has caught up with the log and then stopped.
             case LEARNER_DOWN -> isPromotion && !targetIs(this::isHealthy);
             case LAST_VOTER -> after().voters() == 0;
             case NEEDS_LEARNER -> change instanceof MemberChange.Add add && !add.isLearner() && after().tolerance() < 0;
@@ -125,8 +127,8 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
     }
 
     /**
-     * Whether the member is healthy. The peers' report that it is running counts only if the app knows no address for
-     * it, because peers also stay connected to a frozen process.
+     * Whether the member is healthy. If the app knows no address for the member, it trusts the peers' report that the
+     * member is running. Otherwise it ignores that report, because peers also stay connected to a frozen process.
      */
     private boolean isHealthy(ObservedMember member) {
         return member.observedState() == ObservedState.UNREACHABLE

@@ -134,8 +134,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /**
-     * Closes the current stream, so that the loop opens a new one. Members check credentials only when a watch is
-     * opened.
+     * Closes the current stream, so that the loop opens a new one. This also revalidates the credentials, which members
+     * check only when a watch is opened.
      */
     void closeStream() {
         WatchStream stream = current;
@@ -145,7 +145,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /**
-     * Closes the watch if its member has lost contact with the leader, because its data is then stale.
+     * Closes the watch if the member that serves it has lost contact with the leader, because such a member has stale
+     * data.
      *
      * @param observedStates the state of the member at each usable endpoint
      */
@@ -166,8 +167,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /**
-     * Records the latest polled revision, and reports whether the watch has reached the revision of the previous poll.
-     * A lagging watch is not reopened, because that would add load to a busy cluster.
+     * Records the cluster revision from the latest poll. The watch is reported as lagging if it has not yet reached the
+     * revision from the previous poll. A lagging watch is not reopened, because that would add load to a busy cluster.
      */
     synchronized void polled(long revision) {
         WatchStream stream = caughtUp;
@@ -209,7 +210,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                         .<EtcdException>map(RolledBackException::new)
                         .orElse(failure);
             }
-            // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
+            // Report a lost quorum if a member has no leader. Without a quorum, etcd may let a linearizable read time
+            // out instead of rejecting it, so the member only appears unreachable.
             return isLeaderless && failure.is(Reason.UNREACHABLE)
                     ? new ClientException(Reason.NO_QUORUM, failure.details())
                     : failure;

@@ -24,6 +24,9 @@ public sealed interface WatchUpdate {
     /** All changes up to this index were delivered, and later ones arrive as they happen. */
     record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
 
-    /** The watch has ended. It is retried, unless the failure is a rollback or {@link EtcdException#mayNeedLogin}. */
+    /**
+     * The watch has failed. It is retried, unless the cluster's revision was rolled back or
+     * {@link EtcdException#mayNeedLogin} is true.
+     */
     record Stale(EtcdException failure, Instant since) implements WatchUpdate {}
 }

@@ -12,8 +12,8 @@ public interface WriteProbe {
     List<Endpoint> endpoints();
 
     /**
-     * Appends one empty entry to the Raft log through this member, and blocks until it is applied. The request is not
-     * logged. If the connection forbids writes, it is rejected without being sent.
+     * Appends one empty entry to the Raft log through this member, and blocks until it is applied. The request does not
+     * appear in the app's request log. If the connection forbids writes, the request is rejected without being sent.
      *
      * @return how long the write took
      */

@@ -32,15 +32,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Sends the v3 requests of typed etcdctl and curl commands, within limits that protect the cluster. Requests block.
- * Thread-safe.
+ * Sends the v3 requests of the etcdctl and curl commands that the user enters, within limits that protect the cluster.
+ * Sending blocks the caller. Thread-safe.
  */
 public record CommandCalls(V3Calls calls) {
 
     public static final int MAX_KEYS = 1000;
 
     /**
-     * The most keys in a range that etcd has to load completely: to sort or filter it, or to return previous values.
+     * The maximum number of keys in a range if etcd must load all of them. etcd does so to sort or filter a range, or
+     * to return previous values.
      */
     public static final int MAX_LOADED_KEYS = 10_000;
 
@@ -82,7 +83,7 @@ public record CommandCalls(V3Calls calls) {
                         && !delete.getRangeEnd().isEmpty());
     }
 
-    /** The most keys that the request would delete now. */
+    /** Returns an upper bound on the number of keys that the request would delete if it were sent now. */
     public long countDeleted(Message request) throws EtcdException, InterruptedException {
         if (request instanceof LeaseRevokeRequest revoke) {
             var keys = LeaseTimeToLiveRequest.newBuilder().setID(revoke.getID()).setKeys(true);
@@ -148,7 +149,7 @@ public record CommandCalls(V3Calls calls) {
     private void limit(RangeRequest.Builder range) throws EtcdException, InterruptedException {
         if (range.getSortTarget() != RangeRequest.SortTarget.KEY
                 && range.getSortOrder() == RangeRequest.SortOrder.NONE) {
-            // Without an order, etcd applies the limit before it sorts.
+            // Set an explicit order, because without one etcd applies the limit before it sorts.
             range.setSortOrder(RangeRequest.SortOrder.ASCEND);
         }
         boolean isFiltered = range.getMinModRevision() != 0
@@ -163,7 +164,7 @@ public record CommandCalls(V3Calls calls) {
         }
     }
 
-    /** Whether the request allows a read of more than {@link #MAX_KEYS}. */
+    /** Whether the request contains a range that could return more than {@link #MAX_KEYS} keys. */
     public static boolean isLimited(Message request) {
         return operations(request).stream()
                 .anyMatch(one -> one instanceof RangeRequest range

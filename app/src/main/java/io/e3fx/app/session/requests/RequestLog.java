@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 /** Converts a client's request notifications to {@link LoggedRequest}s, masking passwords. Thread-safe. */
 public final class RequestLog implements RequestListener {
 
-    /** Longer bodies are omitted: a thousand log entries with a 1 MiB value each would take a gigabyte. */
+    /**
+     * The maximum length of a logged request body. Longer bodies are omitted, because a thousand entries of 1 MiB each
+     * would take a gigabyte.
+     */
     static final int MAX_BODY_LENGTH = 256 * 1024;
 
     private final LoggedRequest.Origin origin;
@@ -22,7 +25,8 @@ public final class RequestLog implements RequestListener {
     /**
      * Creates the log for one client.
      *
-     * @param origin the purpose of the client's requests, other than watches and quorum checks
+     * @param origin the origin to log for the client's requests; watches and quorum checks are always logged with their
+     *     own origins
      */
     public RequestLog(LoggedRequest.Origin origin, InstantSource clock, Consumer<? super LoggedRequest> sink) {
         this.origin = origin;

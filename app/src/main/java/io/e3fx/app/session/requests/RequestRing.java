@@ -13,13 +13,13 @@ import java.util.List;
  */
 public final class RequestRing {
 
-    /** About an hour of intensive use. */
+    /** The maximum number of retained requests other than polls; enough for about an hour of intensive use. */
     static final int MAX_ACTIONS = 1000;
 
-    /** About half a minute of polling a typical cluster. */
+    /** The maximum number of retained polls; enough for about half a minute with a typical cluster. */
     static final int MAX_POLLS = 300;
 
-    /** The total length of all retained bodies; negligible memory on a desktop. */
+    /** The maximum total length of the retained actions' bodies. This much memory is negligible on a desktop. */
     static final long MAX_BODY_CHARACTERS = 8L << 20;
 
     private final Deque<LoggedRequest> actions = new ArrayDeque<>();

@@ -8,7 +8,10 @@ import java.util.Optional;
 public final class V2ErrorTexts {
     private V2ErrorTexts() {}
 
-    /** The bundle key of a complete message, whose argument is the error's cause. */
+    /**
+     * Returns the resource bundle key of the message for this error, if there is one. The message takes the error's
+     * {@code cause} field as its argument.
+     */
     public static Optional<String> message(EtcdError error) {
         int code = ErrorCode.of(error);
         return switch (code) {

@@ -56,8 +56,8 @@ public record KnownClusters(
     private static final int MAX_RECENT = 6;
 
     /**
-     * The limit on production addresses and on clusters with marked keys. It is far higher than the limit on recent
-     * addresses, because losing a mark costs the user more.
+     * The maximum number of production addresses, and of clusters with bookmarked or watched keys. It is far higher
+     * than the limit on recent addresses, because the user set these marks by hand.
      */
     private static final int MAX_MARKS = 200;
 
@@ -130,13 +130,16 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
 
-    /** Replaces the marks of a cluster. */
+    /** Replaces the bookmarks and watched paths of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
         Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
         return new KnownClusters(connections, open, recent, tabs, production, next, leftOnV2);
     }
 
-    /** Puts the entry first, or removes it if it is empty, and drops the oldest entries above the limit. */
+    /**
+     * Returns a copy of the map with the entry first, or without the entry if {@code isEmpty} is true. Drops the oldest
+     * entries beyond {@code maxSize}.
+     */
     private static <V> Map<String, V> putFirst(Map<String, V> old, String id, V value, boolean isEmpty, int maxSize) {
         SequencedMap<String, V> next = new LinkedHashMap<>(old);
         next.putFirst(id, value);

@@ -79,8 +79,8 @@ final class SettingsJson {
     }
 
     /**
-     * Returns the format version to write. Format 3 only adds fields, and is used only if one of them is set. Earlier
-     * releases do not overwrite a newer format, so they cannot drop those fields.
+     * Returns the format version to write: 3 if a connection uses a field that format 3 added, and otherwise 2. Older
+     * releases never overwrite a file in a newer format, so they cannot drop the added fields.
      */
     private static int version(KnownClusters clusters) {
         boolean hasNewFields = Stream.concat(clusters.connections().stream(), clusters.open().stream())

@@ -122,7 +122,10 @@ public final class Theme implements AutoCloseable {
         }
     }
 
-    /** Returns the system's monospace font family. Except on Linux, JavaFX maps the generic family to Courier New. */
+    /**
+     * Returns the system's monospace font family. macOS and Windows need an explicit name, because JavaFX maps the
+     * generic {@code monospace} family to Courier New there.
+     */
     static String monospace(OperatingSystem os, Predicate<String> isInstalled) {
         Optional<String> family = switch (os) {
             case LINUX -> Optional.empty();
@@ -133,8 +136,8 @@ public final class Theme implements AutoCloseable {
     }
 
     /**
-     * Returns the URL of the common style sheet with scaled lengths and the given monospace font. JavaFX's CSS has
-     * neither fallback lists nor variables for fonts.
+     * Returns the URL of the common style sheet with scaled lengths and the given monospace font. The font name is
+     * substituted in the sheet's text, because JavaFX CSS has neither fallback lists nor variables for fonts.
      */
     static String commonSheet(int percent, String monospace) {
         if (percent == DEFAULT_ZOOM_PERCENT && monospace.equals(GENERIC_MONOSPACE)) {

@@ -123,7 +123,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return counts.get().serves(access().api().other());
     }
 
-    /** Connects all pages without delay, because the local cluster has become ready. */
+    /** Connects all pages without delay. Called when the local cluster has become ready. */
     public void connect() {
         pages.values().forEach(Workspace::connect);
         show(shown());
@@ -136,7 +136,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         show(page == null ? open(access().with(api)) : page);
     }
 
-    /** Switches to a workspace, keeping the selection of the navigation rail. */
+    /** Shows the given page. The item selected in the navigation rail stays the same. */
     public void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);

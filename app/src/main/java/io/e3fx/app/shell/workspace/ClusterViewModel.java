@@ -199,7 +199,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return members;
     }
 
-    /** The history of the cluster, which the pages of both keyspaces share. */
+    /** Returns the cluster's timeline, which its v2 and v3 pages share. */
     public TimelineViewModel timeline() {
         return timeline;
     }
@@ -218,7 +218,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         requestListeners.add(listener);
     }
 
-    /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */
+    /**
+     * Returns the clock that schedules lease polls. For a snapshot file the clock stands still, so each lease is read
+     * only once.
+     */
     InstantSource leaseClock() {
         return leaseClock;
     }
@@ -281,7 +284,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 guard.observe(event.node());
             } else if (update instanceof WatchUpdate.Reload) {
                 guard.forgetSample();
-                // Sample the keyspace in advance. If this fails, the next write samples it again.
+                // Let the guard look for Kubernetes data now, so that the next write need not wait. If this fails, that
+                // write repeats the search.
                 var _ = background.request(
                         () -> {
                             guard.check(List.of(), List.of());
@@ -294,7 +298,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         status.set(watch.with(keys.loader().freshnessProperty().get()));
     }
 
-    /** Applies one of the app's own changes that a watch on the root does not report. */
+    /**
+     * Passes a change made by this app to the tree and the listeners. This is for changes that the watch does not
+     * report: in v2, writes to hidden keys and TTL refreshes.
+     */
     private void acceptSilent(Event event) {
         if (access().hiddenPrefix().isEmpty() && !session.has(Trait.SILENT_REFRESH)) {
             return;

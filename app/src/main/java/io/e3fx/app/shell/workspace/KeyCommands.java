@@ -127,7 +127,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         }
     }
 
-    /** Writes the sample keys, in their own directories. */
+    /** Writes the sample keys. On a production cluster, asks for confirmation first. */
     private void loadSamples() {
         page.safeguard().confirmIfProduction(page.text("menu.loadSamples"), this::writeSamples);
     }

@@ -4,7 +4,10 @@ import io.e3fx.app.shell.settings.Settings;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.Region;
 
-/** The tree, the center pane and the Details pane. Details is removed to make space for a directory's table. */
+/**
+ * Arranges the key tree, the center pane and the Details pane side by side. The Details pane is hidden while the center
+ * pane shows a directory's table.
+ */
 final class KeysSplit extends SplitPane {
 
     private static final double MIN_CENTER_WIDTH = 340;

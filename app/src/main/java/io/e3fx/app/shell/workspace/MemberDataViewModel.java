@@ -13,7 +13,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** Shows a member's own data until the cluster has a quorum again. Confined to the FX thread. */
+/** Shows one member's local, possibly stale keys until the cluster has a quorum again. Confined to the FX thread. */
 final class MemberDataViewModel {
 
     private final ShownCluster cluster;
@@ -50,8 +50,9 @@ final class MemberDataViewModel {
     }
 
     /**
-     * Observes the connection status. Without a quorum, a page that has never connected switches to member data
-     * immediately. Other pages switch only on request, because their cached keys may be newer than the member's.
+     * Observes the connection status. If the cluster has no quorum, a page that has never connected immediately shows
+     * one member's local data. A page that was connected does so only on request, because its cached keys may be newer
+     * than the member's.
      */
     Subscription follow() {
         return cluster.statusProperty().subscribe(this::accept).and(reads::cancel);

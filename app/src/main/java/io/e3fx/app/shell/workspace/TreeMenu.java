@@ -72,7 +72,7 @@ final class TreeMenu {
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
-    /** Offers the same menu for the selected search results. */
+    /** Offers the tree's context menu for the selected search results. */
     void attachTo(ListView<?> results) {
         results.setOnContextMenuRequested(request -> {
             if (!results.getSelectionModel().isEmpty()) {

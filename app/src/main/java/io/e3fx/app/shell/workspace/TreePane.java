@@ -162,7 +162,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.bind(KeyTreeView.Flag.WATCHED, watched);
     }
 
-    /** Focuses the results, the tree, or the New Key button if the tree is empty. */
+    /**
+     * Focuses the search results if they are shown, and otherwise the tree. If the tree is empty, focuses the New Key
+     * button instead of the tree.
+     */
     void focusTree() {
         Node keys = empty.isVisible() ? firstKey : tree.control();
         (search.results().isVisible() ? search.list() : keys).requestFocus();

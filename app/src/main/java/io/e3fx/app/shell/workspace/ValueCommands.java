@@ -40,7 +40,7 @@ final class ValueCommands {
                 .enableWhen(AppCommand.MINIFY, editor.value().formattableProperty());
     }
 
-    /** Wraps an action on the finder of the visible text: the value, a comparison, or a merge result. */
+    /** Returns a command that runs a find action on the visible text: the value, a comparison, or a merge result. */
     private static Runnable finding(EditorView editor, Consumer<Finder> action) {
         return () -> editor.shownFinder().ifPresent(action);
     }

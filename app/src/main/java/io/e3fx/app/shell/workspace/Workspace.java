@@ -108,7 +108,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
-        // A member can serve its local data without a quorum, but logging in and looking up roles require a quorum.
+        // Reading a member's local data needs no quorum. So NO_QUORUM here means that the login or the role lookup has
+        // failed.
         memberData = new MemberDataViewModel(
                 cluster,
                 context.background(),
@@ -227,7 +228,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster;
     }
 
-    /** The variant of the texts for this page's API. */
+    /** Returns the UI texts, worded for this page's API version. */
     public Texts texts() {
         return texts;
     }
@@ -278,7 +279,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return panes.showsKeys() && tabs.closeShown();
     }
 
-    /** Shows the page that the other workspace shows. */
+    /** Switches to the page that {@code other} is showing. */
     void showSameAs(Workspace other) {
         panes.showSameAs(other.panes);
     }
@@ -385,7 +386,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Whether the command needs the Keys page. Undo and redo may target a text field, so they switch pages themselves.
+     * Whether the Keys page must be shown before the command runs. Returns false for undo and redo, which may target a
+     * text field and therefore decide themselves whether to switch pages.
      */
     private static boolean actsOnKeys(AppCommand command) {
         return switch (command.place()) {

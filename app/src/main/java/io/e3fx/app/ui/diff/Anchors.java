@@ -39,7 +39,10 @@ final class Anchors {
         return indexes;
     }
 
-    /** Returns the longest subsequence in which the second indexes also ascend. */
+    /**
+     * Returns the longest subsequence of the pairs that is ascending by second element. The pairs are already ascending
+     * by first element.
+     */
     private static List<int[]> longestIncreasing(List<int[]> pairs) {
         int[] ends = new int[pairs.size()];
         int[] previous = new int[pairs.size()];

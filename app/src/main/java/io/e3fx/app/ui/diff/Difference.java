@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /** A line diff: the added and removed lines, with a few lines of context. Immutable. */
 public record Difference(List<Row> rows, int addedCount, int removedCount) {
 
-    /** Unchanged lines that are shown on each side of a change. */
+    /** The number of unchanged lines shown before and after a change. */
     private static final int CONTEXT = 3;
 
     sealed interface Row {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * The saved state of a merge, from which it can be resumed. Immutable.
  *
  * @param text the whole value as merged so far
- * @param places one for each conflict, in order
+ * @param places the range of each conflict in the text, in order
  */
 public record MergeProgress(String text, List<ConflictRange> places) {
 

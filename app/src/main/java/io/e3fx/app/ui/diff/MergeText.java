@@ -148,7 +148,8 @@ public record MergeText(String text, List<ConflictRange> places) {
     }
 
     /**
-     * Restores saved progress. Progress from a different merge is treated as typed text, so that none of it is lost.
+     * Restores the saved text and conflict resolutions. If they belong to a different merge, the saved text is applied
+     * as a manual edit, so that it is not lost.
      */
     MergeText resumed(MergeProgress saved) {
         if (saved.places().size() != places.size()) {

@@ -10,12 +10,13 @@ import java.util.List;
 final class ValueLines {
 
     /**
-     * A range with more lines (both sides together) is first split at lines that are unique on each side. If there are
-     * none, the whole range is reported as changed, because an exact diff takes quadratic time.
+     * The maximum number of lines, old plus new, that are diffed exactly; an exact diff takes quadratic time. A longer
+     * range is first split at lines that occur once in both the old and the new text. If there are no such lines, the
+     * whole range is reported as changed.
      */
     static final int MAX_LINES = 4_000;
 
-    /** The maximum recursion depth when splitting ranges at unique lines. */
+    /** How many times a range that exceeds {@code MAX_LINES} may be split recursively. */
     private static final int MAX_ROUNDS = 20;
 
     private ValueLines() {}
@@ -96,7 +97,9 @@ final class ValueLines {
         }
     }
 
-    /** Splits the range at anchor lines and compares each piece separately. */
+    /**
+     * Splits the range at lines that occur once in both the old and the new text, and compares each piece separately.
+     */
     private static void compareAround(
             List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
         List<int[]> anchors = rounds == 0 ? List.of() : Anchors.between(range.before(before), range.after(after));

@@ -72,7 +72,7 @@ final class CursorMovement {
         return at;
     }
 
-    /** Returns the start of the run of same-class characters at the offset. */
+    /** Returns the start of the word, punctuation or whitespace at the offset. */
     static int wordStart(String text, int offset) {
         int at = offset;
         while (at > 0 && at < text.length() && kind(text.charAt(at - 1)) == kind(text.charAt(at))) {
@@ -81,7 +81,7 @@ final class CursorMovement {
         return at;
     }
 
-    /** Returns the end of the run of same-class characters at the offset. */
+    /** Returns the end of the word, punctuation or whitespace at the offset. */
     static int wordEnd(String text, int offset) {
         int at = offset;
         while (at < text.length() && kind(text.charAt(at)) == kind(text.charAt(offset))) {

@@ -14,7 +14,7 @@ final class InputMethods implements InputMethodRequests {
     private final TextView view;
     private final TextBuffer buffer;
 
-    /** The length of the uncommitted text before the cursor. */
+    /** The length of the text that the input method is still composing, which ends at the cursor. */
     private int composedLength;
 
     InputMethods(TextView view, TextBuffer buffer) {

@@ -51,8 +51,8 @@ final class RowView extends Pane {
     }
 
     /**
-     * Returns a cheap substitute: the current content if its text is the same, otherwise the new content without
-     * colours.
+     * Returns content that is cheaper to lay out than {@code next}, for use when a frame is over its budget. That is
+     * the current content if the text is unchanged, and otherwise {@code next} without colours.
      */
     RowContent fallback(RowContent next) {
         return content.filter(next::hasSameText).orElseGet(next::plain);
@@ -64,7 +64,7 @@ final class RowView extends Pane {
             content = Optional.of(next);
             number.setText(next.number());
             setRuns(next.runs());
-            // The measurements below need the fonts, which come from the stylesheets.
+            // Apply the stylesheets now, because measuring the text needs the fonts that they set.
             flow.applyCss();
         }
         number.relocate(

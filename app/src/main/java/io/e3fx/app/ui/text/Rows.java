@@ -93,7 +93,7 @@ final class Rows {
         return found >= 0 ? found : -found - 2;
     }
 
-    /** Returns the first row of the line, or of the last line if the text is shorter. */
+    /** Returns the first row of the given line. A line number beyond the end of the text means the last line. */
     int rowOfLine(int line) {
         int low = 0;
         int high = count - 1;
@@ -142,7 +142,10 @@ final class Rows {
             return new Rows(text, columns, starts, lines, count, widest);
         }
 
-        /** Wraps a line at the last column, or after nearby whitespace. */
+        /**
+         * Splits a line into rows. A row ends after its last whitespace if that is in the row's second half, and
+         * otherwise at the last column.
+         */
         private void pieces(int from, int to, int line) {
             int column = 0;
             int blank = -1;

@@ -15,7 +15,10 @@ final class TextPage extends Pane {
 
     private static final double CARET_WIDTH = 1.6;
 
-    /** The most runs to lay out per frame. Further rows are shown without colours until a later frame. */
+    /**
+     * The maximum number of text runs (pieces of text with one style) to lay out per frame. Rows beyond this limit are
+     * shown without colours until a later frame.
+     */
     private static final int MAX_RUNS_PER_FRAME = 250;
 
     /**
@@ -80,7 +83,7 @@ final class TextPage extends Pane {
         currentFound = current;
     }
 
-    /** Shifts the colours and highlights for an edit. */
+    /** Moves the syntax colours and search highlights so that they match the edited text. */
     void follow(Edit edit) {
         colours = colours.after(edit);
         found = found.after(edit);

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A literal or regular expression search pattern. Because of catastrophic backtracking, matching on each text is
- * aborted at a deadline or when the thread is interrupted. Immutable.
+ * A literal or regular expression search pattern. To guard against catastrophic backtracking, matching a text is
+ * aborted after a timeout or when the thread is interrupted. Immutable.
  */
 public final class TimedPattern {
 

@@ -6,7 +6,9 @@ package io.e3fx.app.ui.text;
  */
 final class VisibleCharacters {
 
-    /** The return arrow, which every font has, unlike the Unicode control pictures. */
+    /**
+     * The symbol for a carriage return. Every font has this arrow, but not every font has the Unicode control pictures.
+     */
     private static final char RETURN = '\u21B5';
 
     private static final char OTHER = '\u00A4';
@@ -26,7 +28,7 @@ final class VisibleCharacters {
                 || c == '\uFEFF';
     }
 
-    /** Returns the range with the symbols substituted. */
+    /** Returns a substring of {@code text} in which invisible characters are replaced with symbols. */
     static String shown(String text, int from, int to) {
         int at = from;
         while (at < to && !isReplaced(text, at)) {

@@ -26,7 +26,7 @@ enum Display {
     UNPACKED,
     /** A Kubernetes object as YAML. */
     OBJECT,
-    /** A protobuf message by field numbers. */
+    /** A protobuf message, shown with field numbers instead of field names. */
     PROTOBUF;
 
     /** The encoding in which this mode edits raw bytes; empty for modes that do not edit bytes. */

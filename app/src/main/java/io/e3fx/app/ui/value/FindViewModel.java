@@ -233,7 +233,7 @@ final class FindViewModel implements AutoCloseable {
         findings.set(new Findings(matches, current, findings.get().isTruncated(), Optional.empty(), false));
     }
 
-    /** Returns the first match that starts at or after the offset. */
+    /** Returns the index of the first match that starts at or after the offset. */
     private static int firstFrom(Spans matches, int offset) {
         int number = matches.firstEndingAfter(offset);
         return number < matches.count() && matches.from(number) < offset ? number + 1 : number;

@@ -108,7 +108,8 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     private void offer(ValueState now) {
-        // The menu selects the format of the stored text, which has no effect on a decoded view.
+        // Disable the format menu while a decoded value is shown, because the selected format applies only to the
+        // stored text.
         boolean isDecoded = now.display() == Display.OBJECT || now.display() == Display.PROTOBUF;
         format.setText(texts.get("format." + (isDecoded ? Format.YAML : now.format())));
         format.setDisable(isDecoded);
@@ -120,7 +121,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         charset.getItems().setAll(charsets(now));
     }
 
-    /** The state that the menus depend on, so that they are not rebuilt on every keystroke. */
+    /** The state that the menus depend on. The menus are rebuilt only when it changes, not on every keystroke. */
     private record Offer(Display display, Charset charset, Optional<Format> selected, ValueState.Facts facts) {}
 
     private List<RadioMenuItem> charsets(ValueState now) {

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A search within one text. Because of catastrophic backtracking, each search is aborted at a deadline or when its
- * thread is interrupted. Immutable.
+ * A search within one text. A regular expression can backtrack catastrophically, so each search is aborted at a
+ * deadline or when its thread is interrupted. Immutable.
  *
  * @param query literal text or a regular expression, depending on {@code kind}
  */
@@ -18,7 +18,9 @@ record TextSearch(String query, Case caseRule, Kind kind) {
     /** The search stops after this many matches. The displayed count indicates when the limit is reached. */
     static final int MAX_MATCHES = 10_000;
 
-    /** Replacing is aborted beyond this length, which is too large for a value. */
+    /**
+     * Replacing all matches is aborted once the result exceeds this length, because it would be too large for a value.
+     */
     static final int MAX_RESULT_CHARS = 8_000_000;
 
     sealed interface Result {

@@ -86,7 +86,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.setEditable(isEditable);
     }
 
-    /** Sets how editing is requested when the user types in the read-only value. */
+    /** Sets the action that starts editing when the user types while the value is read-only. */
     public void setOnTyping(Runnable edit) {
         view.setOnTyping(() -> model.startTyping(edit));
     }

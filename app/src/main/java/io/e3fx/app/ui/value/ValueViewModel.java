@@ -163,7 +163,8 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /**
-     * Starts editing at the cursor. In a decoded view, whose positions do not map to the value, shows an error instead.
+     * Starts editing at the cursor. If the value is shown decoded, reports an error instead, because the cursor has no
+     * corresponding position in the raw value.
      */
     void startTyping(Runnable edit) {
         Display display = state.get().display();

@@ -88,7 +88,7 @@ class AccountFormTest {
     }
 
     @Test
-    void grantsNewUserPrefixThroughNewRoleUnlessPrefixIsEmpty() {
+    void createsRoleForNewUserOnlyIfPrefixIsGiven() {
         Accounts taken = new Accounts(false, Accounts.Scope.ALL, List.of(), List.of(new Role("bob-role", List.of())));
         AccountSelection now =
                 new AccountSelection(Optional.of(taken), Optional.empty(), false, Optional.empty(), Optional.empty());

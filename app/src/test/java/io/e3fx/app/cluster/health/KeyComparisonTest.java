@@ -35,7 +35,7 @@ class KeyComparisonTest {
     }
 
     @Test
-    void ignoresMissedWritesToOtherKeys() throws InterruptedException {
+    void laggingMemberIsNotStaleIfItMissedOnlyOtherKeys() throws InterruptedException {
         assertThat(verdicts(List.of(has("a", 5, 90), has("a", 5, 7)))).containsOnly(NEWEST);
     }
 

@@ -41,7 +41,7 @@ class MaintenanceViewModelTest {
     }
 
     @Test
-    void snapshotResultNamesMemberRevisionAndSkippedMembers(FxRobot robot, @TempDir Path folder) {
+    void snapshotResultShowsRevisionAndSourceAndSkippedMembers(FxRobot robot, @TempDir Path folder) {
         createModel(robot);
         robot.interact(() -> model.snapshot(folder.resolve("a.db")));
         assertThat(FxExtension.onFx(model.outcomeProperty()::get))
@@ -53,7 +53,7 @@ class MaintenanceViewModelTest {
     }
 
     @Test
-    void reclaimWarnsOfMissingVoterInAdvance(FxRobot robot) {
+    void warnsOfUnavailableVoterBeforeReclaimingSpace(FxRobot robot) {
         createModel(robot);
         assertThat(model.caveat(Action.RECLAIM)).startsWith("Not available: etcd4 (Isolated). Reclaiming needs");
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FxExtension.class)
 class LinkViewTest {
     @Test
-    void labelsOfColumnAndDiagonalLinksDoNotOverlap() {
+    void labelsOfVerticalAndDiagonalLinksDoNotOverlap() {
         List<Bounds> labels = FxExtension.onFx(() -> {
             List<Bounds> occupied = new ArrayList<>();
             for (int endX : List.of(0, 130)) {

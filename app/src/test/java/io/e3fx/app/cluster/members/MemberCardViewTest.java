@@ -42,7 +42,7 @@ class MemberCardViewTest {
     }
 
     @Test
-    void stopAndKillNeverInheritPositionOrFocusOfStartButton(FxRobot robot) {
+    void stopAndKillButtonsTakeNeitherPositionNorFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();

@@ -38,7 +38,7 @@ class MemberStripTest {
 
     @Start
     void start(Stage shared) {
-        // Resizing the shared stage would affect later tests.
+        // Use a new stage, because resizing the shared one would affect later tests.
         stage = new Stage();
         view = new MemberStrip(model, () -> 0, opened::incrementAndGet, Texts.load(), () -> now);
         model.accept(List.of(new ObservedCluster(
@@ -58,7 +58,7 @@ class MemberStripTest {
     }
 
     @Test
-    void oneLineShowsEachMemberWithLeaderTermAndIndexes(FxRobot robot) {
+    void showsMembersRolesTermAndIndexesOnOneLine(FxRobot robot) {
         assertThat(List.of("etcd1", "Leader", "etcd2", "1 of 2 up", "Term 2", "Raft index 5,029", "etcd index 5,029"))
                 .allMatch(text -> shows(robot, text));
         assertThat(view.getHeight()).isLessThan(40);
@@ -83,7 +83,10 @@ class MemberStripTest {
         assertThat(shows(robot, "Down 1 min 15 s")).isTrue();
     }
 
-    /** JavaFX restyles a node whenever its style classes are modified, which would happen on every poll. */
+    /**
+     * JavaFX restyles a node whenever its style classes are modified, so a poll must not touch the classes of unchanged
+     * members.
+     */
     @Test
     void doesNotRestyleUnchangedMembers(FxRobot robot) {
         AtomicInteger changes = new AtomicInteger();

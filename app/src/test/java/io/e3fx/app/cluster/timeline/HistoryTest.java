@@ -62,11 +62,11 @@ class HistoryTest {
     }
 
     @Test
-    void recordsKillAtTimeOfCommandBeforeWriteGap() {
+    void recordsKillAtCommandTimeSoThatItPrecedesWriteGap() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(200)));
-        // The members responded to this poll before the kill.
+        // This poll ends after the kill but still shows m0 as the leader, because m0 responded before it was killed.
         poll(250, 2, 1, LEADER, FOLLOWER);
         send(300, 1_800);
         poll(2_000, 2, 1, DOWN, FOLLOWER);
@@ -187,7 +187,7 @@ class HistoryTest {
     }
 
     @Test
-    void backwardClockJumpCausesNoOverlap() {
+    void roleSpansDoNotOverlapAfterClockJumpsBack() {
         poll(10_000, 2, 1, LEADER);
         poll(11_000, 2, 1, LEADER);
         poll(5_000, 2, 1, FOLLOWER);

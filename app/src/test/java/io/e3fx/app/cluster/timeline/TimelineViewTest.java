@@ -45,7 +45,10 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class TimelineViewTest {
 
-    /** The sessions are never started, and their probes are fakes. */
+    /**
+     * Settings with a dummy address. Nothing connects to it, because the tests never start their sessions and use fake
+     * write probes.
+     */
     private static final ConnectionSettings ACCESS = ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1"));
 
     @AutoClose

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TileTest {
-    /** The example from the "Squarified Treemaps" paper. */
+    /** The weights are those of the example in the paper "Squarified Treemaps". */
     @Test
     void tilesAreProportionalToWeightAndNearlySquare() {
         long[] weights = {6, 6, 4, 3, 2, 2, 1};

@@ -78,20 +78,20 @@ class KubernetesObjectTest {
         "networking.k8s.io/v1beta9, ServiceCIDR, cidrs",
         "networking.k8s.io/v1alpha9, ServiceCIDR, 1"
     })
-    void namesFieldsOfBetaVersions(String apiVersion, String kind, String field) {
+    void showsFieldNamesForBetaApiVersions(String apiVersion, String kind, String field) {
         assertThat(ByteKind.readable(object(apiVersion, kind, message(2, message(1, "a")))))
                 .contains("\n  " + field + ":");
     }
 
     @Test
-    void spellsApiGroupLikeJson() {
+    void showsApiGroupFieldUnderItsJsonName() {
         assertThat(ByteKind.readable(object(
                         "networking.k8s.io/v1", "IngressClass", message(2, message(2, message(1, "a"))))))
                 .contains("apiGroup: a");
     }
 
     @Test
-    void omitsRemovedFieldOnlyIfEmpty() {
+    void omitsFieldRemovedFromSchemaOnlyIfEmpty() {
         assertThat(ByteKind.readable(object("v1", "ConfigMap", message(1, message(15, "", 16, "a", 900, "")))))
                 .endsWith("metadata:\n  16: a\n  900: \"\"\n");
     }

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The snapshot was taken of a real API server's etcd; the expected files are what that server returned. */
+/**
+ * Tests the decoding of a snapshot of a real Kubernetes cluster's etcd. The expected files are the responses of that
+ * cluster's API server.
+ */
 class KubernetesSnapshotTest {
 
     private static final Disclosure ALL = new Disclosure(true, true);

@@ -26,7 +26,7 @@ class ClipboardKeysTest {
     private static final TreeLine ROOT = line(TreeEntry.directory(TreePath.ROOT, 1), TreeLine.State.OPEN);
 
     @Test
-    void dropTargetsDirectoryOrParentOfKey() {
+    void dropGoesIntoHoveredDirectoryOrParentOfHoveredKey() {
         ClipboardKeys held = new ClipboardKeys(List.of(TreePath.of("/a"), TreePath.of("/b")), TreeDrops.Kind.MOVE);
         assertThat(held.target(DIRECTORY)).contains(TreePath.of("/d"));
         assertThat(held.target(KEY)).contains(TreePath.of("/d"));
@@ -35,7 +35,7 @@ class ClipboardKeysTest {
     }
 
     @Test
-    void rejectsDropIntoDraggedDirectoryAndMoveToCurrentParent() {
+    void rejectsDroppingDirectoryIntoItselfOrMovingKeyToItsParent() {
         assertThat(new ClipboardKeys(List.of(TreePath.of("/d")), TreeDrops.Kind.COPY).target(KEY))
                 .isEmpty();
         assertThat(new ClipboardKeys(List.of(TreePath.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))

@@ -22,7 +22,7 @@ class DragExitDetectorTest {
     }
 
     @Test
-    void waitsForTheAnimationOfCancelledDrag() {
+    void delaysExitWhileCancelledDragMayStillBeAnimating() {
         detector.over(INSIDE);
         detector.exited(INSIDE);
         assertThat(detector.restsInside()).isTrue();

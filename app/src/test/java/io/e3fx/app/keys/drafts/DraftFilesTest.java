@@ -55,7 +55,7 @@ class DraftFilesTest {
 
     @ParameterizedTest
     @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9"})
-    void loadsRecordedDraftsWithoutLosingFieldsOrFiles(
+    void loadsAndResavesDraftsOfEachFormatWithoutLoss(
             String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
         RecordedFiles.copy(recording, recorded);
         List<Path> originals;
@@ -115,7 +115,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void savesDraftWithoutOversizedMerge() throws IOException {
+    void omitsOversizedMergeWhenSavingDraft() throws IOException {
         int maximum = (int) (DraftFiles.MAX_FILE_BYTES / 6);
         Draft merging = withMerge("x".repeat(maximum), "");
         files().save(merging);

@@ -36,7 +36,7 @@ class DetailsViewTest {
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
 
-    /** Uses the initial width of the details pane in the smallest window. */
+    /** Shows the details pane at the width that it initially has in the smallest window. */
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load().variant("v3");

@@ -81,7 +81,7 @@ class EditStateTest {
     }
 
     @Test
-    void revertingKeptDraftShowsDirectoryThatReplacedKey() {
+    void revertAfterKeepMineShowsDirectoryIfKeyBecameOne() {
         KeyNode directory = directory("/k", 8);
         EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
 
@@ -133,13 +133,13 @@ class EditStateTest {
     }
 
     @Test
-    void keepMineRebasesOnServerRevision() {
+    void choosingKeepMineRebasesDraftOnServerRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
     }
 
     @Test
-    void takeTheirsShowsServerValue() {
+    void choosingTakeTheirsShowsServerValue() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.TakeTheirs())).isEqualTo(new EditState.Viewing(NEWER));
     }
@@ -153,7 +153,7 @@ class EditStateTest {
     }
 
     @Test
-    void reportsUnknownOutcomeIfSaveIsNotVisible() {
+    void reportsUnknownOutcomeIfRereadDoesNotConfirmSave() {
         EditState resolving = saving.next(NO_RESPONSE);
         assertThat(resolving.next(new Input.Read(BASE)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
@@ -175,7 +175,7 @@ class EditStateTest {
     }
 
     @Test
-    void laggingMemberCausesNoConflict() {
+    void staleReadFromLaggingMemberCausesNoConflict() {
         assertThat(typed.next(new Input.Read(key("/k", "older", 4)))).isEqualTo(typed);
         assertThat(typed.next(new Input.Read(key("/k", "old", 4)))).isEqualTo(typed);
     }
@@ -292,7 +292,7 @@ class EditStateTest {
     }
 
     @Test
-    void savesMergeResultAgainstMergedRevision() {
+    void savesMergeResultGuardedByRevisionOfMergedServerValue() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
@@ -325,7 +325,7 @@ class EditStateTest {
     }
 
     @Test
-    void rereadsKeyIfConflictPredatesWatchEvent() {
+    void rereadsKeyIfConflictResponseIsOlderThanLastWatchEvent() {
         assertThat(saving.next(new Input.ServerChanged(key("/k", "newest", 9))).next(conflict(NEWER)))
                 .isInstanceOf(EditState.Comparing.class);
     }

@@ -106,7 +106,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void restoredDraftConflictsWithLowerRevision() {
+    void revertingRestoredDraftShowsServerValueEvenIfItsRevisionIsLower() {
         editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
@@ -179,7 +179,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void saveAfterWarningIsStillGuarded() {
+    void saveAnywayDoesNotOverwriteConcurrentChange() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.select(Optional.of(TreePath.of("/k")));

@@ -156,7 +156,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void replaceDuringMergeChangesOnlyTheResult(FxRobot robot) {
+    void findAndReplaceDuringMergeChangesOnlyMergedText(FxRobot robot) {
         edit(robot, "x\nb\nc\n", "x\nb\nc mine\n");
         theyWrite(robot, "x\nb\nc theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#resolution-BOTH");

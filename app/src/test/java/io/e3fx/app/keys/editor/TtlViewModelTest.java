@@ -139,7 +139,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void extendsLeasedKeyFromLastRenewalAfterConfirmation() {
+    void extendingLeasedKeyNeedsConfirmationAndAddsToRenewedTtl() {
         show("/k", new Ttl.Seconds(60));
         keys.takeWrites();
         model.renewed(kit.clock().instant().plusSeconds(120));

@@ -19,7 +19,7 @@ class EventRingTest {
     private final EventRing ring = new EventRing(Watch.subtree(TreePath.of("/app")));
 
     @Test
-    void deduplicatesHistoryAndLiveEventKeepingTimestamp() {
+    void eventSeenLiveAndInHistoryIsListedOnceWithItsTimestamp() {
         assertThat(ring.add(seen(set("/app/a", 7)))).isTrue();
         ring.add(past(set("/app/a", 7)));
         ring.add(past(set("/app/b", 7)));
@@ -38,7 +38,7 @@ class EventRingTest {
     }
 
     @Test
-    void keyScopeExcludesDescendants() {
+    void singleKeyWatchExcludesDescendants() {
         EventRing one = new EventRing(Watch.key(TreePath.of("/app")));
         assertThat(one.add(seen(set("/app", 1)))).isTrue();
         assertThat(one.add(seen(set("/app/a", 2)))).isFalse();

@@ -58,7 +58,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void newScopeReusesReceivedEventsIfHistoryIsUnavailable() {
+    void reusesReceivedEventsAfterPathChangeIfHistoryIsUnavailable() {
         EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), background, kit.clock());
         model.watchedProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));

@@ -63,7 +63,7 @@ class WatchedKeysViewModelTest {
     }
 
     @Test
-    void omitsOwnChangesEvenWithLateResponse() {
+    void omitsOwnChangeEvenIfEventArrivesBeforeWriteResponse() {
         marked.toggle(TreePath.of("/key"));
         Event early = keys.put("/key", "1");
         own.add(early.node().modRevision());

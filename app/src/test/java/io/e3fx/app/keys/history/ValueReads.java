@@ -7,7 +7,7 @@ import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.Traffic;
 import java.util.List;
 
-/** Finds the batch reads of past values among a cluster's requests. */
+/** Finds, among the requests sent to a cluster, those that read a batch of values at a past revision. */
 final class ValueReads {
 
     private ValueReads() {}

@@ -61,7 +61,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void namesAreRelativeToDirectory() throws Exception {
+    void exportedNamesAreRelativeToSelectedDirectory() throws Exception {
         keys.use(ApiVersion.V2);
         model = model(keys);
         keys.put("/app/db/host", "h");
@@ -81,7 +81,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void namesAreRelativeToCommonParent() {
+    void exportedNamesAreRelativeToCommonParent() {
         keys.put("/app/a/x", "1");
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);

@@ -121,7 +121,7 @@ class DialogsTest {
     }
 
     @Test
-    void deleteIsNeitherFocusedNorDefaultAfterCounting(FxRobot robot) {
+    void deleteButtonIsNeitherFocusedNorDefaultAfterKeysAreCounted(FxRobot robot) {
         keys.put("/d/a", "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());

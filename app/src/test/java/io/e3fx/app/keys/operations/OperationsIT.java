@@ -163,7 +163,7 @@ abstract class OperationsIT {
     }
 
     @Test
-    void refreshesTtlSilentlyAndRemovesIt() throws Exception {
+    void refreshesTtlWithoutWatchEventThenRemovesTtl() throws Exception {
         other.set("/a/k", "v", new Ttl.Seconds(100));
         try (var watch = other.stream(Watch.subtree(TreePath.of("/a")))) {
             KeyNode read = other.get("/a/k").value().entry();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The files for keys that are dragged out of the app. */
+/** Tests the files that are written when keys are dragged out of the app. */
 class OutgoingFilesTest {
 
     @AutoClose
@@ -66,14 +66,14 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void writesBinaryValueUnderPlainName() throws Exception {
+    void writesBinaryValueToFileNamedAfterKey() throws Exception {
         cluster.put("plain", Bytes.parse("\"\\xff\\x00a\""));
         assertThat(write("plain")).containsExactly(folder.resolve("plain"));
         assertThat(folder.resolve("plain")).hasBinaryContent(new byte[] {-1, 0, 'a'});
     }
 
     @Test
-    void writesNothingForOversizedLossyOrMissingKeys() throws Exception {
+    void writesNothingIfKeysAreTooManyOrMissingOrHaveLostBytes() throws Exception {
         cluster.use(ApiVersion.V2);
         cluster.putMany(OutgoingFiles.BOUNDS.maxNodes() + 1, number -> "/many/" + number, "1");
         cluster.put("/lost", "\ufffd");

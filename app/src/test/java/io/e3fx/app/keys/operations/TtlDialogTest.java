@@ -68,7 +68,7 @@ class TtlDialogTest {
     }
 
     @Test
-    void removesTtlWithoutInput(FxRobot robot) {
+    void removesTtlWithoutRequiringADuration(FxRobot robot) {
         robot.clickOn("#ttl-dialog-remove").clickOn("#dialog-action");
         assertThat(decided).containsExactly(new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
     }

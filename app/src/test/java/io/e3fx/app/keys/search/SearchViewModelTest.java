@@ -157,7 +157,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void doesNotCompleteWhenSiblingsRemainUnread() {
+    void offersNoCompletionWhenSiblingsRemainUnread() {
         keys.putMany(Search.FIRST_KEYS, number -> "/aa/" + number, "");
         keys.putMany(20 * Search.MAX_SKIPS, number -> "/aa" + number / 20 + "/" + number, "");
         keys.put("/ab", "");
@@ -210,7 +210,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void resumesCancelledScanAndAppliesChangesMadeMeanwhile() {
+    void resumesCancelledScanAndAppliesChangesMadeSinceCancellation() {
         keys.putMany(600, number -> "/k" + (1_000 + number), "");
         AtomicInteger pages = new AtomicInteger();
         Hold second = keys.traffic().holdNextResponse(request -> request.isRead() && pages.incrementAndGet() == 2);
@@ -247,7 +247,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void listsKeyInsideSameNamedDirectoryEvenIfOnlyKeyMatches() {
+    void listsHitInsideDirectoryOfSameNameEvenIfNoChildMatches() {
         keys.put("/app/a", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
@@ -258,7 +258,8 @@ class SearchViewModelTest {
                 .extracting(Hit::key)
                 .containsExactly(TreePath.of("/app").own());
 
-        // Repeat the search after a change, because the name cache reports changed keys first.
+        // The result must also be correct if the child arrives before "/app". Change the child to get that order: the
+        // name cache reports changed keys first.
         watch(keys.put("/app/a", "new"));
         model.repeat();
         deliverHits();
@@ -268,7 +269,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void listsKeyInsideSameNamedDirectoryOnceKeyIsCreatedBelowIt() {
+    void hitMovesIntoDirectoryOfSameNameWhenChildKeyIsCreated() {
         keys.put("/app", "");
         type("app");
         watch(keys.put("/app/x", ""));

@@ -51,7 +51,7 @@ class RestoredTabsTest {
     }
 
     @Test
-    void keepsTabThatUserSelectedMeanwhile() {
+    void keepsTabSelectedByUserBeforeRestore() {
         tabs.show(TreePath.of("/d/two"));
         open(List.of("/a", "/d/two"), "/a");
         assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a"), TreePath.of("/d/two")));
@@ -59,7 +59,7 @@ class RestoredTabsTest {
     }
 
     @Test
-    void storesOnlyPinnedTabsUntilClosed() {
+    void storesOnlyPinnedTabsAndStopsStoringAfterClose() {
         open(List.of(), "");
         tabs.open(TreePath.of("/a"));
         tabs.show(TreePath.of("/d"));

@@ -40,7 +40,7 @@ public final class KeyNodes {
         return new DirectoryNode(TreePath.of(key), Optional.empty(), Optional.empty(), modRevision, modRevision);
     }
 
-    /** The line of a key or directory. */
+    /** Returns the ID of the tree line that shows a key or directory. */
     public static LineId line(String key) {
         return LineId.of(TreePath.of(key));
     }

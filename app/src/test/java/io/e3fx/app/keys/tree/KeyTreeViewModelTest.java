@@ -74,7 +74,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void subtreeFollowsCreationAndDeletionOfItsRoot() {
+    void subtreeViewUpdatesWhenItsRootIsCreatedOrDeleted() {
         keys.use(ApiVersion.V2);
         KeyTreeViewModel app = treeOf("/app");
         app.open(TreePath.of("/app"));
@@ -313,7 +313,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void limitsSelectionAndCountsRemainder() {
+    void limitsSelectionSizeAndCountsOmittedKeys() {
         keys.putMany(Selection.MAX_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
         model.open(TreePath.ROOT);
         model.open(TreePath.of("/d"));

@@ -152,7 +152,7 @@ class PagesAndCountsTest {
     }
 
     @Test
-    void writeDuringSlowCountMarksItOutdatedUntilDelayedRecount() {
+    void countIsOutdatedAfterConcurrentWriteUntilNextRecount() {
         Hold slow = keys.traffic().holdNextResponse(COUNT);
         startCounting();
         watch(keys.put("/new", "v"));

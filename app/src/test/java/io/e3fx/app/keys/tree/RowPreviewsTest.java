@@ -107,7 +107,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void limitsTtlRequestRateForLeasedPuts() {
+    void limitsTtlRequestRateWhenEachPutHasNewLease() {
         int seconds = 30;
         for (int put = 1; put <= 100 * seconds; put++) {
             show(List.of(TreeEntry.of(node(TreePath.of("/a"), Optional.of("v"), put, put))));
@@ -123,7 +123,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void rereadsKeptAliveLeaseWhileVisible() {
+    void rereadsTtlOfRenewedLeaseOnlyWhileRowIsVisible() {
         show(listed(0, _ -> 7));
         settle();
         for (int i = 0; i < TTL_SECONDS; i++) {
@@ -161,7 +161,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void reportsDirectoryMarker() {
+    void reportsKeyWithDirectoryMarkerValueAsDirectory() {
         stored = key -> node(key, Optional.of(KeyEntry.MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();

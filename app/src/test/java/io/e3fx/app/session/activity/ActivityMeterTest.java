@@ -74,14 +74,14 @@ class ActivityMeterTest {
     }
 
     @Test
-    void stopsAboveTheChangeLimit() {
+    void stopsWhenNumberOfChangesExceedsLimit() {
         assertThat(IntStream.range(0, 200_000).allMatch(_ -> put("/a", 2).isEmpty()))
                 .isTrue();
         assertThat(put("/a", 2)).contains(Stop.TRAFFIC);
     }
 
     @Test
-    void byteLimitAppliesToOneWindow() {
+    void byteLimitAppliesPerTimeWindow() {
         assertThat(put("/a", 100 << 20)).isEmpty();
         endSeconds(10, 0);
         assertThat(put("/a", 100 << 20)).isEmpty();
@@ -90,7 +90,7 @@ class ActivityMeterTest {
     }
 
     @Test
-    void memoryLimitAppliesToOneWindow() {
+    void memoryLimitAppliesPerTimeWindow() {
         String deep = "x".repeat(1 << 20) + "/".repeat(7);
         for (int i = 0; i < 14; i++) {
             endSeconds(i == 7 ? 10 : 0, 0);

@@ -211,7 +211,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void suggestsNoMappingForMemberAtEnteredAddress() throws Exception {
+    void suggestsNoAddressMappingForMemberReachableAtEnteredAddress() throws Exception {
         start(plain());
         serve(Map.of(), "http://127.0.0.1:1");
 
@@ -220,7 +220,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void suggestsMappingForUnreachableMember() throws Exception {
+    void suggestsAddressMappingForUnreachableMember() throws Exception {
         start(plain());
         serve(Map.of());
         server.removeContext("/v2/members");

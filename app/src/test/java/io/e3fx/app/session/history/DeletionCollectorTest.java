@@ -33,7 +33,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void truncatesOnlyOldestDeletionAndCountsOmittedKeys() {
+    void dropsOldestDeletedKeysAtLimitAndCountsOmittedKeys() {
         delete(2, "/old");
         delete(3, "/a", "/b", "/c");
         delete(4, "/x", "/y", "/z");
@@ -43,7 +43,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void longKeysReachTheLimitSooner() {
+    void truncatesWhenTotalKeyLengthExceedsLimit() {
         collector = new DeletionCollector(100, 4);
         delete(2, "/a", "/b");
         assertThat(collector.isCut()).isFalse();
@@ -61,7 +61,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void filterCountsExcludedKeys() {
+    void keysExcludedByFilterCountAsOmitted() {
         delete(2, "/d/Apple", "/d/pear", "plain");
         Deletion deletion = collector.deletions().getFirst();
         assertThat(deletion.commonPrefix()).isEqualTo(Bytes.EMPTY);

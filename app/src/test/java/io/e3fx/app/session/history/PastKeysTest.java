@@ -32,7 +32,7 @@ class PastKeysTest {
     }
 
     @Test
-    void keepsNewestDeletionsAtLimit() throws Exception {
+    void keepsNewestDeletionsIfThereAreTooMany() throws Exception {
         for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
             deleted("/d/" + i, i + 2);
         }
@@ -47,7 +47,7 @@ class PastKeysTest {
     }
 
     @Test
-    void changeLogFailsBeyondItsLimit() throws Exception {
+    void readingChangeLogFailsIfThereAreTooManyChanges() throws Exception {
         deleted("/a", 2);
         deleted("/b", 3);
 

@@ -40,7 +40,7 @@ class ObservedClusterTest {
     }
 
     @Test
-    void partitionedMemberStaysIsolatedWithoutLeader() {
+    void marksPartitionedMemberIsolatedEvenIfClusterHasNoLeader() {
         ObservedCluster view = new ObservedCluster(
                 List.of(a(ObservedState.DOWN, 0), b(ObservedState.LEADERLESS, 2), c(ObservedState.LEADERLESS, 2)),
                 Optional.empty());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Creates members that are reached at their advertised URLs. */
+/** Creates {@code ObservedMember} instances for tests. Each member is reached at its advertised URL. */
 public final class ObservedMembers {
 
     private ObservedMembers() {}

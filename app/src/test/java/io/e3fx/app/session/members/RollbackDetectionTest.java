@@ -56,7 +56,7 @@ class RollbackDetectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void reportsNewestRevisionIfClusterIsRestoredDuringPoll(ApiVersion api) throws Exception {
+    void rollbackDuringPollReportsHighestRevisionSeen(ApiVersion api) throws Exception {
         long saved = put(api);
         var backup = cluster.state();
         put(api);

@@ -130,7 +130,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void reportsLowerIndexAsRollback() throws InterruptedException {
+    void reportsRollbackWhenEtcdIndexDecreases() throws InterruptedException {
         awaitLive();
         etcdIndex.set(4);
         loop.restart();

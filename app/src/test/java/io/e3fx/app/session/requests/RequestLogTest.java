@@ -69,7 +69,7 @@ class RequestLogTest {
     }
 
     @Test
-    void ringKeepsNewestRequestsAndPollsDoNotEvictUserActions() {
+    void keepsNewestRequestsAndPollsDoNotEvictUserActions() {
         RequestRing ring = new RequestRing();
         ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, 0, "first")));
         for (int i = 1; i <= RequestRing.MAX_POLLS + 5; i++) {
@@ -86,7 +86,7 @@ class RequestLogTest {
     }
 
     @Test
-    void ringLimitsTotalBodySize() {
+    void limitsTotalSizeOfLoggedBodies() {
         RequestRing ring = new RequestRing();
         String large = "x".repeat(RequestLog.MAX_BODY_LENGTH - 100);
         for (int i = 0; i < 100; i++) {

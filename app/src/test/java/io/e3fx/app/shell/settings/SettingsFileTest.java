@@ -91,7 +91,7 @@ class SettingsFileTest {
         Map<String, Object> expected =
                 new HashMap<>(JsonObject.parse(Files.readString(json)).fields());
         expected.remove("version");
-        // This obsolete setting recorded whether the member cards were collapsed.
+        // Saving drops this obsolete setting, which recorded whether the member cards were collapsed.
         expected.remove("members");
         SettingsFile file = new SettingsFile(recorded);
 
@@ -176,7 +176,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void productionMarksInSettingsOfANewerFormatStillApply() throws IOException {
+    void readsProductionAddressesFromSettingsOfNewerFormat() throws IOException {
         Files.writeString(folder.resolve("settings.json"), "{\"version\":4,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder).load().settings().clusters().production())
                 .containsExactly("a");
@@ -184,7 +184,7 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @CsvSource({"connections,user,2", "connections,command,3", "connections,tlsFiles,3", "open,metrics,3"})
-    void usesFormat3OnlyForFieldsThatFormat2WouldDrop(String list, String field, int version) throws IOException {
+    void writesFormat3OnlyIfFormat2WouldLoseAField(String list, String field, int version) throws IOException {
         Settings settings = SettingsJson.parse("{'version':2,'%s':[{'addresses':'a:1','ssh':'h','%s':'sudo'}]}"
                 .formatted(list, field)
                 .replace('\'', '"'));

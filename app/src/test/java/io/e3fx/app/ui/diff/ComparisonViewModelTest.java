@@ -19,7 +19,7 @@ class ComparisonViewModelTest {
     private final Background now = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
 
     @Test
-    void publishesOnlyLatestRequest() {
+    void publishesOnlyResultOfLatestComparison() {
         ComparisonViewModel model = new ComparisonViewModel(later);
         model.compare("a", "b");
         model.compare("a", "c");
@@ -30,7 +30,7 @@ class ComparisonViewModelTest {
     }
 
     @Test
-    void skipsDuplicateRequest() {
+    void doesNotCompareSameTextsTwice() {
         ComparisonViewModel model = new ComparisonViewModel(later);
         model.compare("a", "b");
         model.compare("a", "b");

@@ -4,7 +4,7 @@ import io.e3fx.app.ui.diff.Merge.Part;
 import java.util.Collections;
 import java.util.List;
 
-/** Resolves a merge independently of {@link MergeText}. */
+/** A reference implementation for tests, which resolves a merge without using {@link MergeText}. */
 record ResolvedMerge(List<Part> parts) {
 
     static ResolvedMerge of(String base, String mine, String theirs) {

@@ -99,7 +99,7 @@ class TextBufferTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a\u0000b\u0007", "a\rb\r\nc\n", "\ud800 alone", "\u202e\ufeff\u200b"})
-    void typingChangesNoOtherCharacter(String value) {
+    void typingPreservesControlAndOtherUnusualCharacters(String value) {
         buffer.show(value);
         buffer.select(1, 1);
         buffer.type("x");

@@ -244,7 +244,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void staleDecodingDoesNotReplaceNextValue() {
+    void lateDecodingOfPreviousValueDoesNotReplaceCurrentValue() {
         model.show(TreePath.of("/a"), Samples.secret("hunter2"));
         model.show(TreePath.of("/b"), Bytes.of("text"));
         settle();

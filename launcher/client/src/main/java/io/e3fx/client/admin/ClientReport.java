@@ -31,7 +31,7 @@ public record ClientReport(
     /** Identifies a client. A component is empty if it is unknown. */
     public record Id(String address, String user, String userAgent) {}
 
-    /** The totals of a method, its rates over ten seconds, and the keys of one recent request. */
+    /** The statistics of one API method: its totals, its rates over ten seconds, and the keys of one recent request. */
     public record Method(
             String name,
             String keys,

@@ -2,7 +2,10 @@ package io.e3fx.client.auth;
 
 import io.e3fx.client.EtcdException;
 
-/** The users and roles of a cluster. Thread-safe; blocks as {@code ClusterClient} does. */
+/**
+ * Reads and changes the users and roles of a cluster. Thread-safe. Calls block and can be interrupted, like those of
+ * {@code ClusterClient}.
+ */
 public interface AccountAccess {
 
     Accounts read() throws EtcdException, InterruptedException;

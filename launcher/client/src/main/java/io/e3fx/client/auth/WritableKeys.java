@@ -3,7 +3,9 @@ package io.e3fx.client.auth;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 
-/** The keys that the user's roles allowed writing when the roles were read. Immutable; sends no requests. */
+/**
+ * The keys that the user may write, according to the roles at the time they were read. Immutable; sends no requests.
+ */
 public interface WritableKeys {
 
     /** Allows all keys. Also used when the permissions are unknown. */

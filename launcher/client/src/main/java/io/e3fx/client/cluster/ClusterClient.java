@@ -58,9 +58,9 @@ public interface ClusterClient extends AutoCloseable {
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Tests whether the range of a prefix has a key, without a quorum; always true for {@link KeyRange#ALL}. The v2 API
-     * instead tests for the directory or key that the prefix names. For the connection's start directory, this is the
-     * cheapest way to get a member's indexes. A negative reply may lack the Raft index and term.
+     * Tests, without a quorum, whether a prefix range contains a key; always true for {@link KeyRange#ALL}. The v2 API
+     * instead tests for the directory or key that the prefix names. Calling this with the connection's start directory
+     * is the cheapest way to get a member's indexes. A negative reply may lack the Raft index and term.
      */
     Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException;
 

@@ -18,7 +18,7 @@ public record Member(String id, String name, List<URI> peerUrls, List<URI> clien
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** A voting member. */
+    /** Creates a voting member. */
     public Member(String id, String name, List<URI> peerUrls, List<URI> clientUrls) {
         this(id, name, peerUrls, clientUrls, false);
     }

@@ -74,7 +74,10 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
         }
     }
 
-    /** Adds the member's current term and indexes to its response, by reading a key. */
+    /**
+     * Returns the status response with the member's current term and indexes added. A v2 status lacks them, so they are
+     * taken from the response to a key read.
+     */
     public Response withIndexes(Endpoint address, Response response, KeyRange readable)
             throws EtcdException, InterruptedException {
         Reply<MemberStats> stats = response.stats();

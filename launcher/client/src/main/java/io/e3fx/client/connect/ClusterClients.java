@@ -8,12 +8,12 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import java.util.List;
 
-/** Maps an API version to its client. */
+/** Creates the client for an API version. */
 public final class ClusterClients {
 
     private ClusterClients() {}
 
-    /** A client that connects with its first request. The caller closes it. */
+    /** Returns a client that connects on its first request. The caller must close it. */
     public static ClusterClient open(ApiVersion api, List<Endpoint> endpoints, ClientOptions options) {
         return switch (api) {
             case V2 -> new V2Client(endpoints, options);

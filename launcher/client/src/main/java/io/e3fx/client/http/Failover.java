@@ -152,7 +152,7 @@ public final class Failover {
             if (response.status() >= SERVER_FAULT) {
                 throw failure(probe, response);
             }
-            // Drain the body so that the write reuses this connection.
+            // Drain the probe's response, so that the upcoming write reuses this verified connection.
             response.text();
             cluster.get().confirmed(endpoint);
         } catch (NotSentException e) {
@@ -195,7 +195,10 @@ public final class Failover {
         }
     }
 
-    /** Rejects an overlong request locally. Members would close the connection, which looks like an outage. */
+    /**
+     * Rejects an overlong request without sending it. A member that received it would close the connection, which would
+     * look like an outage.
+     */
     private void checkSendable(Request request) throws RejectedException {
         if (request.target().length() > transport.limits().maxTargetBytes()) {
             throw rejectedLocally(URI_TOO_LONG, "the key is too long for an HTTP request");

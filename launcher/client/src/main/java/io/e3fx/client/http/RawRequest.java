@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record RawRequest(String method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
-    /** Decoding yields this character for invalid UTF-8, but a request may also contain it literally. */
+    /** The character that replaces invalid UTF-8 during decoding. A valid request may also contain it literally. */
     private static final char REPLACEMENT = '\uFFFD';
 
     private static final String ENCODED = "%EF%BF%BD";
@@ -91,7 +91,10 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         return request().isRead();
     }
 
-    /** Whether this is a quorum check, which only verifies the member and reads its indexes. */
+    /**
+     * Whether this is a quorum check: a read that is sent only to verify that the member has a quorum and to get its
+     * indexes.
+     */
     public boolean isConfirmation() {
         return path.endsWith(Request.NO_KEY)
                 || (body.isPresent()

@@ -71,7 +71,7 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return error((plain, _) -> plain);
     }
 
-    /** As {@link #error()}, with a decoder for the fields that only one API has. */
+    /** Like {@link #error()}, but {@code decoder} adds the API-specific fields to the error. */
     public Optional<EtcdError> error(BiFunction<EtcdError, JsonObject, EtcdError> decoder) throws IOException {
         if (!isJson()) {
             return Optional.empty();

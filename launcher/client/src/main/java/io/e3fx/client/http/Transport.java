@@ -32,12 +32,12 @@ public final class Transport implements AutoCloseable {
     private final ClientLimits limits;
     private final HttpChannel channel;
 
-    /** Authenticates with the credentials in the options, if any. */
+    /** Creates a transport that authenticates with the credentials in the options, if any. */
     public Transport(ClientOptions options) {
         this(options, options.credentials().map(Credentials::header));
     }
 
-    /** Authenticates with the given {@code Authorization} header value, if any. */
+    /** Creates a transport that sends the given {@code Authorization} header value, if any. */
     public Transport(ClientOptions options, Optional<String> authorization) {
         this.options = options;
         this.authorization = authorization;
@@ -54,7 +54,7 @@ public final class Transport implements AutoCloseable {
         return limits;
     }
 
-    /** Returns the pinned cluster; absent if any cluster is accepted. */
+    /** Returns the identity of the cluster that the endpoints must belong to; empty if any cluster is accepted. */
     public Optional<ClusterIdentity> cluster() {
         return options.cluster();
     }
@@ -63,7 +63,7 @@ public final class Transport implements AutoCloseable {
         return options.writing();
     }
 
-    /** A directory that the user may read. */
+    /** Returns a v2 directory that the user may read, so that probe requests to it are not denied. */
     public String directory() {
         return options.cluster().map(ClusterIdentity::directory).orElse("/");
     }

@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An entry of the flat keyspace. Immutable. The v2 API replaces invalid UTF-8 with U+FFFD.
+ * An entry of the flat keyspace. In an entry that was read through the v2 API, invalid UTF-8 has been replaced with
+ * U+FFFD. Immutable.
  *
  * @param version the number of writes to the v3 key since its creation; 0 if unknown
  */
@@ -36,7 +37,7 @@ public record KeyEntry(
         this(key, value, expiration, ttl, modRevision, createRevision, 0, 0);
     }
 
-    /** Whether this is one of e3w's {@linkplain #MARKER placeholder keys}. */
+    /** Whether the key is a {@linkplain #MARKER directory placeholder} of e3w, a web UI for etcd. */
     public static boolean isMarker(Versioned node) {
         return node.value().filter(MARKER::equals).isPresent();
     }

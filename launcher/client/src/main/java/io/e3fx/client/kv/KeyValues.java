@@ -38,8 +38,8 @@ public interface KeyValues {
     List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
     /**
-     * Returns when a lease expires; absent if the user may not read the lease, at a past revision, in a snapshot, and
-     * in v2.
+     * Returns when a lease expires. The result is empty if the user may not read the lease, and always for a past
+     * revision, a snapshot file or a v2 store.
      */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
 

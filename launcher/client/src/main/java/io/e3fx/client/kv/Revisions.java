@@ -4,14 +4,16 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import java.util.List;
 
-/** The reads that need a store with revisions and transactions. All methods block. Thread-safe. */
+/**
+ * The read operations that only a store with revisions and transactions (v3) supports. All methods block. Thread-safe.
+ */
 public interface Revisions {
     /** The keys that one revision changed. */
     sealed interface Changes {
         /** All changes, with previous values and leases. */
         record Complete(List<WriteEvent> events) implements Changes {}
 
-        /** The changes exceed the bounds or could not be read; only the first key or range is known. */
+        /** The changes are too large or could not be read; only the first key or range is known. */
         record Incomplete(EventType type, Key key, boolean isTooLarge) implements Changes {}
     }
 
@@ -24,9 +26,15 @@ public interface Revisions {
     /** Counts the readable keys that a prefix delete would remove, without fetching the keys under the prefix. */
     long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException;
 
-    /** The keys that a prefix delete removed at this revision; incomplete if the thread is interrupted. */
+    /**
+     * Returns the keys that a prefix delete removed at the given revision. The result is incomplete if the thread is
+     * interrupted.
+     */
     Changes deletedBy(Write.DeletePrefix delete, long revision, ReadBounds bounds);
 
-    /** The keys that a request of the JSON gateway changed at this revision; incomplete if the thread is interrupted. */
+    /**
+     * Returns the keys that a JSON gateway request changed at the given revision. The result is incomplete if the
+     * thread is interrupted.
+     */
     Changes changedBy(String path, String json, long revision, ReadBounds bounds);
 }

@@ -61,9 +61,9 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     }
 
     /**
-     * The progress of a scan after one page. The numbers are zero for v2 and for cached names.
+     * The progress of a scan after one page. The numbers are zero for v2, and when key names are read from a cache.
      *
-     * @param knownKeys the total number of keys in the ranges that have been started
+     * @param knownKeys the total number of keys in the ranges that the scan has reached so far
      * @param bytes the size of the response
      * @param latency how long the member took for this page
      * @param isLast whether this is the last page of the scanned range or path

@@ -15,7 +15,10 @@ public sealed interface Ttl {
         return new Seconds(roundedUp.toSeconds());
     }
 
-    /** Returns the explicit TTL to send to an API that cannot preserve the current one; absent if there is none. */
+    /**
+     * Returns this TTL in seconds; absent for no expiry or an existing lease. For {@code Unchanged}, returns the
+     * remaining TTL, which is sent if the API cannot preserve a TTL.
+     */
     Optional<Seconds> time();
 
     record NoExpiry() implements Ttl {

@@ -55,9 +55,10 @@ public sealed interface Write {
     record Delete(Key key, Guard guard) implements Write {}
 
     /**
-     * Deletes a key and all keys with a prefix.
+     * Deletes a key and all keys below it.
      *
-     * @param prefix the key and one separator byte; empty, like the key, to delete everything
+     * @param prefix the key followed by one separator byte; to delete all keys, both the key and the prefix must be
+     *     empty
      * @param maxRevision nothing is deleted if any of the keys was written after this revision
      */
     record DeletePrefix(Key key, Bytes prefix, OptionalLong maxRevision) implements Write {

@@ -41,7 +41,7 @@ public final class MemberLocator {
     /**
      * Where a member was found in one round of probes.
      *
-     * @param address where the member responds; otherwise its last known or user-entered address
+     * @param address where the member responded; if it did not respond, its last known or user-entered address
      */
     public record Location(
             Member member, Optional<Endpoint> address, Optional<Response> response, MemberRoute.Kind route) {}
@@ -71,7 +71,7 @@ public final class MemberLocator {
 
     private final Map<String, Endpoint> lastAddresses = new HashMap<>();
 
-    /** Addresses that the user has mapped, or that have passed the {@link TwinCheck}. */
+    /** Addresses that are safe to probe, because the user has mapped them or they have passed the {@link TwinCheck}. */
     private final Set<Endpoint> admitted;
 
     private boolean hasFoundTwin;
@@ -88,7 +88,10 @@ public final class MemberLocator {
         this.prober = prober;
     }
 
-    /** Probes the entered and the known addresses, and then the other addresses of members that were not found. Blocks. */
+    /**
+     * Finds the address of each member. First probes the user-entered addresses and each member's last known address.
+     * For members that are still not found, then probes their remaining addresses. Blocks.
+     */
     public Round locate(List<Member> members) throws InterruptedException {
         Map<Endpoint, Optional<Response>> responses = new HashMap<>();
         Round round = new Round(List.of(), responses);
@@ -186,7 +189,10 @@ public final class MemberLocator {
                     .findFirst();
         }
 
-        /** Whether the response may be from this member. Learners omit their ID if the user may not call Status. */
+        /**
+         * Whether the response may be from this member. A response without a member ID is accepted, because a learner's
+         * ID is missing if the user may not call Status.
+         */
         private boolean isOwn(Response response) {
             return response.memberId().equals(member.id())
                     || response.memberId().isEmpty()

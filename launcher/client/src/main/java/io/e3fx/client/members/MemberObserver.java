@@ -44,7 +44,10 @@ public final class MemberObserver {
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
     }
 
-    /** Makes the next poll read the peer connections again, which are otherwise up to ten seconds old. */
+    /**
+     * Makes the next poll reload which peers each member is connected to. This information is normally cached for up to
+     * ten seconds.
+     */
     public void forgetPeers() {
         silentMembers.forgetPeers();
     }
@@ -52,8 +55,9 @@ public final class MemberObserver {
     /**
      * Polls all members concurrently. Blocks.
      *
-     * @param withIndexes adds the indexes that a status response may lack
-     * @param found receives the usable endpoints, entered ones first, with the state of the member at each
+     * @param withIndexes completes a member's status response with any indexes that it lacks
+     * @param found receives each usable endpoint with the state of its member; the endpoints that the user entered come
+     *     first
      */
     public ObservedCluster poll(
             ExecutorService executor,
@@ -101,7 +105,10 @@ public final class MemberObserver {
         return observedStates;
     }
 
-    /** Returns the state at an address. Several addresses may reach one member, and that member may be unlisted. */
+    /**
+     * Returns the state of the member that responded at an address. Falls back to a lookup by member ID, because
+     * several addresses may reach one member. For a member that is not in the member list, uses only the response.
+     */
     private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
         return view.at(address)
                 .or(() -> view.members().stream()
@@ -148,7 +155,10 @@ public final class MemberObserver {
         };
     }
 
-    /** Returns the endpoints of the members that are connected to the leader, or all if there are none. */
+    /**
+     * Returns the endpoints of the members that are connected to the leader, or all endpoints if no member is
+     * connected.
+     */
     public static List<Endpoint> preferred(Map<Endpoint, ObservedState> observedStates) {
         List<Endpoint> connected = observedStates.entrySet().stream()
                 .filter(entry -> entry.getValue().isConnected())

@@ -111,8 +111,8 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     }
 
     /**
-     * Marks the named members as partitioned. When the cluster has no leader, a partition cannot be inferred from the
-     * members' responses.
+     * Marks the named members as partitioned if they report no leader. The caller must supply the names, because the
+     * members' responses do not reveal a partition while the cluster has no leader.
      */
     public ObservedCluster withPartitioned(Set<String> names) {
         return new ObservedCluster(

@@ -13,7 +13,7 @@ public interface TwinCheck {
         /** Nothing responds at the address, so the check must be repeated. */
         SILENT,
         TWIN,
-        /** No difference was found, or the check was not possible. */
+        /** Both addresses appear to lead to the same cluster, or the check was not possible. */
         PLAUSIBLE
     }
 

@@ -91,7 +91,8 @@ final class UnresponsiveMembers {
         boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
         boolean isDown = switch (report) {
             case LEADER, CONNECTED -> false;
-            // If the reporting member has no leader, it may itself be the partitioned member.
+            // A reporting member without a leader may itself be partitioned. Trust its report only if this client has
+            // also probed the unresponsive member.
             case DISCONNECTED -> isWitnessConnected || wasProbed;
             // Without a peer's report, an unresponsive member counts as down only if its address has worked before.
             case NONE -> location.address().isPresent();

@@ -223,7 +223,10 @@ public record TlsFiles(
         }
     }
 
-    /** Whether a client needs {@link #context}. Java's default context does not trust the system's CAs. */
+    /**
+     * Whether a client of these endpoints needs {@link #context}. An https endpoint needs it even without TLS options,
+     * because Java's default context does not trust the system's CAs.
+     */
     public boolean isNeededFor(List<Endpoint> endpoints) {
         return isConfigured() || endpoints.stream().anyMatch(Endpoint::isSecure);
     }
@@ -267,7 +270,10 @@ public record TlsFiles(
         return store;
     }
 
-    /** Accepts every certificate and host name. Java adds no checks of its own to an extended trust manager. */
+    /**
+     * Accepts every certificate and host name. It extends {@code X509ExtendedTrustManager} because Java would add its
+     * own checks to a plain trust manager.
+     */
     private static final class TrustsAll extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

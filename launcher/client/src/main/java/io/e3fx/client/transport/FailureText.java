@@ -40,7 +40,8 @@ public final class FailureText {
         if (isEmptyIssuer(failure)) {
             return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
         }
-        // An HTTP/2 parser misreads the first bytes of an HTTP/1 response as the length of a huge frame.
+        // An HTTP/1 response causes invalid_frame_length, because the HTTP/2 parser misreads its first bytes as the
+        // length of a huge frame.
         if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
             return NO_HTTP2;
         }

@@ -12,9 +12,9 @@ import java.util.Optional;
 public interface GrpcChannel extends AutoCloseable {
 
     /**
-     * The start of a call.
+     * The parameters for starting a call.
      *
-     * @param idleTimeout the longest silence in the response; zero for a stream that stays open in both directions
+     * @param idleTimeout the maximum time without response data; zero for a stream that stays open in both directions
      */
     record Start(
             Endpoint endpoint,

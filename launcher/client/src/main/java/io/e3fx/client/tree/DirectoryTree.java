@@ -29,7 +29,7 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
         return listing.stream().filter(type::isInstance).map(type::cast);
     }
 
-    /** Returns the directories that the source of a subtree stores, parents first; none for v3. */
+    /** Returns the subtree's explicitly stored directories, parents first. A v3 subtree has none. */
     public static Stream<DirectoryNode> stored(Subtree subtree) {
         return subtree instanceof DirectoryTree tree ? tree.nodes(DirectoryNode.class) : Stream.empty();
     }

@@ -5,13 +5,13 @@ import io.e3fx.client.kv.WriteEvent;
 import java.util.Optional;
 
 /**
- * A change, at its place in the key tree. Immutable.
+ * A put or delete of a node in the key tree. Immutable.
  *
  * @param label the name of the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
  * @param prevNode the previous node, if one was replaced, updated or deleted
- * @param revision the event's position in the watch. It is the node's mod revision, except for a key that reappears in
- *     the tree because the directory of the same name is gone
+ * @param revision the event's position in the watch, normally the node's mod revision. The two differ if a key
+ *     reappears in the tree because a directory of the same name was deleted
  */
 public record Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
 
@@ -19,7 +19,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         this(type, label, node, prevNode, node.modRevision());
     }
 
-    /** Converts the event of a write to an event at this path. */
+    /** Converts a write's event, which has only a key, to a tree event at the given path. */
     public static Event of(TreePath path, WriteEvent written) {
         return new Event(
                 written.type(),
@@ -65,7 +65,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         return new Event(type, label, node, prevNode, position);
     }
 
-    /** The inverse of {@link #of}. */
+    /** Converts this event to one without tree paths; the inverse of {@link #of}. */
     public WriteEvent flat() {
         return new WriteEvent(type, label, node.stored(), prevNode.map(KeyNode::stored));
     }

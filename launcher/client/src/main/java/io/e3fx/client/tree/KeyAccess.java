@@ -50,17 +50,22 @@ public interface KeyAccess extends KeyValues {
     Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /**
-     * Returns the path of a key without sending a request. The result is an {@linkplain TreePath#own own key} only if
-     * this connection has listed or watched a directory of the same name.
+     * Returns the path of a key without sending a request. If this connection has listed or watched a directory with
+     * the key's name, the path denotes that directory's {@linkplain TreePath#own own key}, which the tree lists inside
+     * the directory.
      */
     TreePath locate(Key key);
 
-    /** Like {@link #locate}, but asks the cluster whether the key is an own key. The key need not exist. */
+    /**
+     * Returns the path of a key, which need not exist. Unlike {@link #locate}, asks the cluster whether a directory has
+     * the same name, in which case the tree lists the key inside that directory.
+     */
     default TreePath findPath(Key key) throws EtcdException, InterruptedException {
         TreePath path = locate(key).plain();
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
-                // An e3w placeholder key is shown as the directory itself, not as an own key.
+                // The web tool e3w marks a directory with a key. The tree shows that key as the directory itself, not
+                // inside it.
                 && !(findInTree(path.own()).orElse(null) instanceof DirectoryNode);
         return isOwn ? path.own() : path;
     }

@@ -27,7 +27,10 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
         this(path, new KeyEntry(path.key(), value, expiration, ttl, modRevision, createRevision));
     }
 
-    /** Creates the row for an entry, without marking its path as an {@linkplain TreePath#own own key}. */
+    /**
+     * Creates the row for an entry. The path is never marked as a directory's {@linkplain TreePath#own own key} (a key
+     * with the same name as the directory).
+     */
     public static KeyRow of(KeyEntry entry, char separator) {
         return new KeyRow(TreePath.of(entry.key().bytes(), separator), entry);
     }

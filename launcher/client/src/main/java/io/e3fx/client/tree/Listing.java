@@ -2,7 +2,7 @@ package io.e3fx.client.tree;
 
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
-    /** Discards the children, so the read may stop after its first page. */
+    /** A listing that discards the children. A read into it may stop after the first page. */
     Listing NONE = new Listing() {
         @Override
         public void begin() {}
@@ -25,7 +25,7 @@ public interface Listing {
      */
     void begin();
 
-    /** Receives one child. A directory does not include its own children. */
+    /** Receives one child. A child that is a directory arrives without its contents. */
     void child(KeyNode child);
 
     /**

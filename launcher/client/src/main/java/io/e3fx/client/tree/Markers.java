@@ -8,12 +8,12 @@ import io.e3fx.client.kv.WriteEvent;
 public final class Markers {
     private Markers() {}
 
-    /** Places a v3 entry in the tree. */
+    /** Converts a v3 entry to a tree node at the given path. A placeholder key becomes a directory. */
     public static KeyNode node(TreePath path, Stored entry) {
         return KeyEntry.isMarker(entry) ? new DirectoryNode(path, entry.modRevision()) : KeyNode.of(path, entry);
     }
 
-    /** Places a change of a v3 key in the tree. */
+    /** Converts a change of a v3 key to a tree event at the given path. */
     public static Event event(TreePath path, WriteEvent change) {
         return new Event(
                 change.type(),

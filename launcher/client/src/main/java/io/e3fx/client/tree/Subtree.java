@@ -43,7 +43,7 @@ public interface Subtree {
         return keys().stream().flatMap(key -> key.path().ancestors().stream());
     }
 
-    /** Counts the distinct prefixes at and below the path that was read. */
+    /** Counts the distinct directories at and below {@code top}, the root of this subtree. */
     default int prefixCount(TreePath top) {
         return (int)
                 prefixes().filter(prefix -> prefix.isAtOrBelow(top)).distinct().count();

@@ -111,7 +111,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
         return new TreePath(bytes, separator, true);
     }
 
-    /** The inverse of {@link #own}. */
+    /** Returns this path without its mark as a directory's own key; the inverse of {@link #own}. */
     public TreePath plain() {
         return of(bytes, separator);
     }

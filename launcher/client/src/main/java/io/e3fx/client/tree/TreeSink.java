@@ -5,7 +5,7 @@ import io.e3fx.client.kv.Scan;
 
 /** A sink that also receives the directories of a v2 store. A v3 scan reports no directories. */
 public interface TreeSink extends Scan.Sink<KeyRow> {
-    /** A fact about a v2 store that a scan cannot report as an entry. */
+    /** Information about a v2 directory that the scanned keys do not show. */
     enum Omission {
         EMPTY_DIRECTORY,
         DIRECTORY_TTL,
@@ -19,6 +19,6 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
-    /** Receives a fact about the directory at this path that the entries do not show. */
+    /** Receives information about the directory at this path that the scanned keys do not show. */
     default void omitted(TreePath path, Omission omission) {}
 }

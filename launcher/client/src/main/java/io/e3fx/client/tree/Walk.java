@@ -3,9 +3,11 @@ package io.e3fx.client.tree;
 import java.util.List;
 
 /**
- * A read of the rows at and below paths, streamed page by page. An e3w placeholder for a directory is reported as an
- * ordinary key. In v3, keys arrive in order, except that a key such as {@code /a} may follow longer keys that start
- * with it, because only those show whether {@code /a} is also a directory.
+ * A read of the keys at and below the given paths, streamed page by page. The placeholder keys with which the e3w web
+ * UI marks directories are reported as ordinary keys.
+ *
+ * <p>In v3, keys arrive in order, with one exception: {@code /a} may arrive after longer keys that start with
+ * {@code /a}. Those keys must be read first to know whether {@code /a} is also a directory.
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, rows may lack their values, TTLs and leases
@@ -14,8 +16,8 @@ public record Walk(List<TreePath> paths, Mode mode, boolean wantsValues) {
     /** Which keys a path stands for, and how they are read. */
     public enum Mode {
         /**
-         * The key at the path and all keys below it. Fails with {@code NOT_FOUND} if there are none. If the revision is
-         * compacted meanwhile, the remaining keys come from a newer one.
+         * The key at the path and all keys below it. Fails with {@code NOT_FOUND} if there are none. If the revision
+         * being read is compacted during the walk, the remaining keys come from a newer revision.
          */
         SUBTREE,
         /** The same as {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */

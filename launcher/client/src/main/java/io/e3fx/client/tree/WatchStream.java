@@ -44,8 +44,8 @@ public interface WatchStream extends AutoCloseable {
     Optional<Event> next() throws EtcdException, InterruptedException;
 
     /**
-     * Returns the newest revision received; empty unless this watch gets an event for every revision. If a member
-     * reports a higher revision, the watch is lagging. May be called by any thread.
+     * Returns the newest revision received, which shows whether the watch lags behind a member's revision. Empty unless
+     * this watch gets an event for every revision. May be called by any thread.
      */
     default OptionalLong receivedRevision() {
         return OptionalLong.empty();

@@ -1,5 +1,7 @@
-/** Paths, directories, and the reads and watches that address them.
- * The model in {@code kv} does not know them. */
+/**
+ * The key tree: paths, directories, and the reads and watches that take paths. The flat key model in {@code kv} does
+ * not depend on this package.
+ */
 @NullMarked
 package io.e3fx.client.tree;
 

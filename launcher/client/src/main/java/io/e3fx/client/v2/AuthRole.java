@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A v2 role and its permissions. Immutable.
  *
- * @param name the role {@code guest} applies to unauthenticated requests
+ * @param name the role's name; the role named {@code guest} applies to unauthenticated requests
  * @param read the readable keys; a trailing {@code *} matches a prefix
  * @param write the writable keys, in the same syntax
  */

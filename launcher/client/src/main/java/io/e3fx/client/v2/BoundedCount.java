@@ -25,7 +25,11 @@ final class BoundedCount implements Listing {
     private int keys;
     private boolean isComplete = true;
 
-    /** The client must be bound to one member, so that a failover cannot restart a listing. */
+    /**
+     * Creates a counter.
+     *
+     * @param member a client bound to one member, because a failover would restart a listing and count its keys twice
+     */
     BoundedCount(V2Client member) {
         this.member = member;
     }
@@ -81,7 +85,7 @@ final class BoundedCount implements Listing {
     @Override
     public void received(long bytes) {}
 
-    /** Aborts a listing. */
+    /** Thrown to abort a listing that would take the count above {@code MAX_KEYS}. */
     private static final class LimitReached extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -66,7 +66,9 @@ public final class DirectoryWalk {
         return sink instanceof TreeSink tree ? tree : sink::entry;
     }
 
-    /** Reports one node and its children. Returns the subdirectories in reverse visiting order. */
+    /**
+     * Passes one node and its children to the sink. Returns its subdirectories, with the one to visit first at the end.
+     */
     private List<TreePath> visit(TreePath path, boolean isTop, Walk walk, Scan.Sink<KeyRow> sink)
             throws EtcdException, InterruptedException {
         boolean isBelow = walk.mode() == Walk.Mode.BELOW;
@@ -110,7 +112,7 @@ public final class DirectoryWalk {
             if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
-            // The range ends at the name plus '0', because '0' is the byte after '/'.
+            // Record the directory's key range as unreadable. The range ends at the name plus '0', the byte after '/'.
             unreadable.add(new KeyRange(path.prefix(), path.bytes().concat(Bytes.of("0"))));
             return Optional.empty();
         }

@@ -137,7 +137,7 @@ public final class KeysCodec {
         private long modRevision;
         private long createRevision;
 
-        /** Reads one field. For the children, consumes only the start of the array. */
+        /** Reads one field. For the array of child nodes, consumes only the opening bracket. */
         void field(JsonParser parser) throws IOException {
             String name = parser.currentName();
             JsonToken first = parser.nextToken();

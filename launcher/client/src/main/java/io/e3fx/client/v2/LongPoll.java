@@ -26,7 +26,7 @@ record LongPoll(Failover failover) {
     private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
     private static final int MAX_SHORT_WATCHES = 5;
 
-    /** See {@link V2Client#poll}. */
+    /** Waits at most {@code maxWait} for one event. Implements {@link V2Client#poll}. */
     Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         try (Response response = failover.open(request(watch))) {
             response.body().idleTimeout(Optional.of(maxWait));
@@ -48,7 +48,7 @@ record LongPoll(Failover failover) {
         }
     }
 
-    /** See {@link V2Client#await}. */
+    /** Waits for one event, without a timeout. Implements {@link V2Client#await}. */
     Reply<V2Response> await(Watch watch) throws EtcdException, InterruptedException {
         Watch next = watch;
         int shortLived = 0;

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 /** Fetches events from a member's v2 history, one at a time. Stateless. */
 final class PastEvents {
 
-    /** How long to wait before assuming that no events remain. TTL refreshes use up indexes without an event. */
+    /**
+     * How long to wait for the next event before assuming that none remains. The last index may have no event, because
+     * a TTL refresh consumes an index without creating one.
+     */
     private static final Duration WAIT = Duration.ofMillis(700);
 
     private PastEvents() {}

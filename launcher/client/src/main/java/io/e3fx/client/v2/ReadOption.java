@@ -4,7 +4,7 @@ package io.e3fx.client.v2;
 public enum ReadOption {
     /** The whole subtree instead of one level. */
     RECURSIVE("recursive"),
-    /** Children in the order of their keys' bytes; otherwise any order. */
+    /** Sorts the children by the bytes of their keys. Without this option, their order is unspecified. */
     SORTED("sorted"),
     /** A linearizable read, which sees all completed writes but requires a leader. */
     QUORUM("quorum");

@@ -16,9 +16,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 
 /**
- * Applies a mutation without transactions. Creates the directories, sends the first write of every
- * group, then the second, and finally removes directories. A group stops at its first failure. Everything is therefore
- * copied before anything is deleted, and a moved value always exists in at least one place. Single use.
+ * Applies a mutation without transactions. Creates the directories, sends the first write of every group, then the
+ * second write of every group, and finally removes directories. A group stops at its first failure. A move therefore
+ * copies all keys before it deletes any, so each value always exists in at least one place. An instance can be used
+ * only once.
  */
 final class SingleWrites {
 

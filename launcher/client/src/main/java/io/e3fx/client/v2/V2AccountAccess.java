@@ -98,7 +98,10 @@ final class V2AccountAccess implements AccountAccess {
         };
     }
 
-    /** Rejects an existing name, because the server would otherwise change that user's password. */
+    /**
+     * Throws if a user with this name exists. In v2, a request to create an existing user would change that user's
+     * password.
+     */
     private void rejectIfExists(String name) throws EtcdException, InterruptedException {
         Reply<List<User>> users = auth.users();
         if (users.value().stream().anyMatch(user -> user.name().equals(name))) {

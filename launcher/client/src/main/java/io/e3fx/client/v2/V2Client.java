@@ -165,7 +165,10 @@ public final class V2Client implements ClusterClient {
         return before.map(_ -> count);
     }
 
-    /** Sends a cheap request for a key that is unlikely to exist. A HEAD of the directory would make etcd list it. */
+    /**
+     * Gets the current etcd index cheaply, by requesting a key that is unlikely to exist. A HEAD request for the
+     * directory itself would make etcd list it.
+     */
     private Reply<Boolean> probe(TreePath directory) throws EtcdException, InterruptedException {
         return exists(directory.child("_index").range());
     }
@@ -243,7 +246,7 @@ public final class V2Client implements ClusterClient {
         return write(conditional(Request.Method.DELETE, key, condition));
     }
 
-    /** Creates a key in a directory, named after the cluster's next index and padded to 20 digits. */
+    /** Creates a key in a directory. The key's name is the cluster's next index, padded to 20 digits. */
     public Reply<V2Response> createInOrder(String directory, String value, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.POST, directory).form("value", value), ttl);

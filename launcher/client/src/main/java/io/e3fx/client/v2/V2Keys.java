@@ -236,8 +236,8 @@ final class V2Keys implements KeyAccess {
     }
 
     /**
-     * Whether the error proves that the key does not exist. A key with invalid UTF-8 in its name is listed with U+FFFD,
-     * and a request for that altered name finds nothing although the key exists.
+     * Whether the error proves that the key does not exist. "Key not found" is no proof if the name contains U+FFFD: v2
+     * lists invalid UTF-8 as that character, so the key may exist under its real name.
      */
     private static boolean isMissing(EtcdError error) {
         return ErrorCode.of(error) == ErrorCode.KEY_NOT_FOUND

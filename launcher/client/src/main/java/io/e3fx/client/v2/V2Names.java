@@ -31,7 +31,10 @@ public final class V2Names {
         return isHidden(key) || key.ancestors().stream().anyMatch(V2Names::isHidden);
     }
 
-    /** Returns the only path of a v2 key: v2 has one separator and no own keys. */
+    /**
+     * Returns the tree path of a v2 key. The path is unique, because v2 has a fixed separator and a key cannot share
+     * its name with a directory.
+     */
     public static TreePath path(Key key) {
         return TreePath.of(key.bytes(), TreePath.SLASH);
     }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key or directory in a v2 response. See {@link KeyNode} for the other components. Immutable.
+ * A key or directory in a v2 response. The components other than {@code nodes} are described in {@link KeyNode}.
+ * Immutable.
  *
  * @param nodes the listed children, which exclude hidden ones (names beginning with {@code _})
  */

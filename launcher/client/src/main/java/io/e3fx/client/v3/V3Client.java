@@ -52,7 +52,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * A client of etcd's v3 API, over gRPC. Revisions serve as indexes. A restricted user sees only the readable keys.
+ * A client of etcd's v3 API, over gRPC. Where a reply has an etcd index, it holds the revision. A user with restricted
+ * permissions sees only the readable keys.
  */
 public final class V3Client implements ClusterClient, KeyHistory {
 
@@ -94,8 +95,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Returns a client that reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision
-     * is compacted, reads fail with {@link Reason#COMPACTED}. It shares this client's connections and is
+     * Returns a read-only client that sees the keys as they were at a revision, without TTLs. Once the revision is
+     * compacted, reads fail with {@link Reason#COMPACTED}. The returned client shares this client's connections and is
      * closed with it.
      */
     public V3Client at(long revision) {
@@ -143,8 +144,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Sends a JSON gateway request over gRPC, because the gateway may be disabled and does not support certificate
-     * users. For a streaming method, returns only the first message.
+     * Converts a JSON gateway request to a gRPC call and sends it. The gateway itself may be disabled, and cannot
+     * authenticate users by client certificate. For a streaming method, returns only the first message.
      *
      * @return absent if there is no matching gRPC method
      */

@@ -30,8 +30,8 @@ public final class ValueSample {
     }
 
     /**
-     * Limits the server's work: for each page, etcd walks its index to the end of the range, regardless of the page
-     * limit.
+     * The maximum number of index entries that one search makes etcd visit. For each page, etcd walks its index to the
+     * end of the range, regardless of the page limit.
      */
     private static final long MAX_WALKED_KEYS = 3_000_000;
 
@@ -78,7 +78,10 @@ public final class ValueSample {
         return Outcome.ABSENT;
     }
 
-    /** Queues the rest of the range after a page. The subdirectory in which the page ended is deferred. */
+    /**
+     * Queues the part of the range that follows a page. If the page ended in a subdirectory, the rest of that
+     * subdirectory goes to the back of the queue.
+     */
     private void continueAfter(ByteString last, Rest rest) {
         ByteRange remaining = rest.range().startingAt(ByteRange.after(last));
         int separator = Pairs.bytes(last).indexOf(calls.separator(), Math.max(1, rest.prefixBytes()));

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyNodeTest {
 
-    /** The v2 API omits a TTL of 0, and reports a negative one until a leader deletes the key. */
+    /**
+     * The inputs are the TTLs that v2 reports around a key's expiry. It omits a TTL of 0, and reports a negative TTL
+     * until a leader deletes the key.
+     */
     @ParameterizedTest
     @NullSource
     @ValueSource(longs = {1, 0, -2})
@@ -34,7 +37,7 @@ class KeyNodeTest {
     }
 
     @Test
-    void nodeKeepsTypedPathEvenIfV2NormalizedTheKey() {
+    void keepsPathAsEnteredEvenIfV2NormalizedTheKey() {
         KeyEntry entry =
                 new KeyEntry(Key.of("/b"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 2, 1);
         TreePath typed = TreePath.of("/a/.././b");

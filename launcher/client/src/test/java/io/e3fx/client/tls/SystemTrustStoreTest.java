@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SystemTrustStoreTest {
 
     @Test
-    void httpsNeedsOurContextEvenWithoutFiles() {
+    void httpsNeedsCustomSslContextEvenWithoutTlsFiles() {
         assertThat(TlsFiles.none().isNeededFor(Endpoint.parseList("http://a:1,https://b:1")))
                 .isTrue();
         assertThat(TlsFiles.none().isNeededFor(Endpoint.parseList("http://a:1")))
@@ -18,7 +18,7 @@ class SystemTrustStoreTest {
     }
 
     @Test
-    void reportsAStoreThatJavaCannotRead() {
+    void reportsUnreadableSystemTrustStore() {
         OperatingSystem other = OperatingSystem.current().isWindows() ? OperatingSystem.MAC : OperatingSystem.WINDOWS;
 
         assertThatIOException()

@@ -20,7 +20,7 @@ class EndpointTest {
         "' etcd1:2379 ', http://etcd1:2379",
         "project_etcd_1:2379/, http://project_etcd_1:2379"
     })
-    void parsesTypedUrls(String typed, String url) {
+    void normalizesUrlsEnteredByUser(String typed, String url) {
         assertThat(Endpoint.parse(typed)).hasToString(url);
     }
 

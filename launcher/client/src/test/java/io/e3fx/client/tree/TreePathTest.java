@@ -54,7 +54,7 @@ class TreePathTest {
     }
 
     @Test
-    void copiesKeyVerbatimUnlessTextFieldWouldAlterIt() {
+    void textIsQuotedOnlyIfTextFieldWouldAlterKey() {
         assertThat(TreePath.of("foo ").text()).isEqualTo("foo ");
         assertThat(TreePath.of("foo\r").text()).isEqualTo("\"foo\\r\"");
         assertThat(TreePath.of(Bytes.of(new byte[] {'a', (byte) 0xff}), '/').text())

@@ -28,7 +28,7 @@ public interface Destination {
             boolean isMove,
             Function<Stored, Optional<Ttl>> ttl) {}
 
-    /** The writes of one item. */
+    /** The writes that carry out one item of a plan. */
     record Step(PlanItem<?> item, Mutation.Group group) {}
 
     KeyValues keys();

@@ -20,7 +20,7 @@ import java.util.function.IntConsumer;
 
 /** A v3 keyspace, in which {@code /a} and {@code /a/b} are unrelated keys. */
 public record FlatDestination(KeyValues keys, Revisions revisions) implements Destination {
-    /** etcd's default {@code --max-txn-ops}. */
+    /** The number of keys read per request. It equals etcd's default {@code --max-txn-ops}. */
     private static final int BATCH_KEYS = 128;
 
     /** Limits the total size of the values that a plan overwrites, because the plan keeps them in memory. */
@@ -28,7 +28,7 @@ public record FlatDestination(KeyValues keys, Revisions revisions) implements De
 
     private static final int BAD_REQUEST = 400;
 
-    /** Reads only the targets themselves, however many other keys share their prefixes. */
+    /** Reads only the target keys, so the cost does not depend on how many other keys share their prefixes. */
     @Override
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
         List<PlanItem<KeyEntry>> wanted =

@@ -21,7 +21,10 @@ public record PlanItem<S extends Stored>(
         FREE,
         /** An existing directory, into which the source directory is merged. */
         MERGED,
-        /** The target has the source's value, and either the same lease or no TTL, so there is nothing to copy. */
+        /**
+         * There is nothing to copy: the target already has the source's value, and the two keys either share a lease or
+         * never expire.
+         */
         SAME,
         /** An existing key; the user decides whether to overwrite it. */
         TAKEN,
@@ -33,7 +36,7 @@ public record PlanItem<S extends Stored>(
         this(source, target, place, Optional.empty(), Optional.empty());
     }
 
-    /** Returns the items that have one of the targets and are not blocked. */
+    /** Returns the unblocked items whose target key is in {@code targets}. */
     public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
         return items.stream()
                 .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))

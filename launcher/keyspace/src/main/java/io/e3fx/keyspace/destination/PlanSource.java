@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The entries that a plan writes, each with its target key. Immutable. */
 public interface PlanSource {
-    /** Entries that keep their keys. */
+    /** A source whose entries are written under their original keys. */
     record Flat(List<KeyEntry> entries) implements PlanSource {
         @Override
         public Stream<PlanItem<KeyEntry>> puts() {

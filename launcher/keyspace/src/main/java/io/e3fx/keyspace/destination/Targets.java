@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What a plan writes, with the current state of each target. An adapter may add items to the puts. Immutable. */
+/**
+ * The items that a plan writes, each with the current state of its target. The items are puts and, for a v2
+ * destination, directories. Immutable.
+ */
 public interface Targets {
     record Flat(List<PlanItem<KeyEntry>> puts, List<KeyRange> unreadable) implements Targets {
         public Flat {
@@ -26,10 +29,12 @@ public interface Targets {
 
     List<PlanItem<KeyEntry>> puts();
 
-    /** The ranges with targets that the user may not read. */
+    /** Returns the key ranges at the destination that the user may not read. */
     List<KeyRange> unreadable();
 
-    /** Replaces the puts, and keeps the other items. */
+    /**
+     * Returns a copy with the given puts in place of the current ones. Other items, such as v2 directories, are kept.
+     */
     Targets with(List<PlanItem<KeyEntry>> others);
 
     /** Returns all items, the puts last. */
@@ -42,7 +47,10 @@ public interface Targets {
         return with(PlanItem.writable(puts(), keys));
     }
 
-    /** Returns the writes of the items other than puts, and reports those that cannot be written. */
+    /**
+     * Returns the steps that write the v2 directories, if any. Passes a failure to {@code skip} for each one that
+     * cannot be written.
+     */
     default List<Step> otherSteps(Puts puts, Consumer<TaskFailure> skip) {
         return List.of();
     }

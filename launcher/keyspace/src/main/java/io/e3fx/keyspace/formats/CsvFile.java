@@ -30,7 +30,10 @@ final class CsvFile {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
 
-    /** The cell separators. A space after a comma or semicolon is part of the separator if the header row has one. */
+    /**
+     * The supported cell separators. If the header row has a space after its comma or semicolon, the space is part of
+     * the separator.
+     */
     private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
 
     /** Matches a formula, including one that is already escaped with leading apostrophes. */
@@ -179,8 +182,8 @@ final class CsvFile {
         }
 
         /**
-         * Whether the cell is quoted, and so names a key even if it is blank. Our export writes {@code ""} for the key
-         * that equals the prefix. An empty cell does not count if the row quotes all of its cells.
+         * Whether the cell is quoted, and so names a key even if it is blank. For example, e3fx exports the key that
+         * equals the prefix as {@code ""}. Returns false for an empty cell in a row that quotes all of its cells.
          */
         boolean isQuotedKey(int column) {
             return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());
@@ -199,7 +202,10 @@ final class CsvFile {
                 .build(handler, text);
     }
 
-    /** Detects an unclosed quote, which FastCSV accepts: the cell then swallows the empty line appended to the text. */
+    /**
+     * Rejects an unclosed quote, which FastCSV accepts. An empty line is appended to the text before parsing, so the
+     * last row is empty unless an unclosed quote has swallowed that line.
+     */
     private static void requireClosed(Row last) throws InvalidFileException {
         int open = last.cells().size() - 1;
         if (!last.cell(open).isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Receives what a reader finds in a file. Confined to one thread. */
+/** Collects the entries that are parsed from an import file. Confined to one thread. */
 final class EntryCollector {
 
     private final Optional<Spool> spool;
@@ -20,8 +20,8 @@ final class EntryCollector {
     private int count;
 
     /**
-     * Creates a collector. Without a spool, entries stay in memory, and duplicate names and entries beyond the limit
-     * are rejected.
+     * Creates a collector that writes entries to the spool, if one is given. Otherwise it keeps them in memory, rejects
+     * duplicate names and enforces {@code FileLimits}.
      */
     EntryCollector(Optional<Spool> spool) {
         this.spool = spool;
@@ -52,7 +52,10 @@ final class EntryCollector {
         losses.add(loss, name);
     }
 
-    /** Marks the names as absolute keys, and records a loss if the file has fewer than {@code rangeCount} keys. */
+    /**
+     * Called after a file that holds a v3 range response has been read. Marks the entry names as absolute keys, and
+     * reports the file as partial if it has fewer keys than {@code rangeCount}, the response's {@code count} field.
+     */
     void endRange(int rangeCount) {
         naming = Naming.WHOLE;
         if (rangeCount > count) {

@@ -55,7 +55,10 @@ final class EnvFile {
         }
     }
 
-    /** Reads the assignment that starts in {@code text}, and appends its remaining lines. */
+    /**
+     * Reads the variable assignment whose first line is in {@code text}. If a quoted value spans several lines, reads
+     * those lines from {@code in} and appends them to {@code text}.
+     */
     private static void readVariable(Reader in, StringBuilder text, int line, EntryCollector entries)
             throws IOException, InvalidFileException {
         Matcher start = START.matcher(text);
@@ -76,7 +79,7 @@ final class EnvFile {
         }
         String value = text.substring(start.end() + 1, close);
         entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
-        // Most dotenv readers expand these escapes, but a shell does not.
+        // Warn that \n, \r and \t are ambiguous: most dotenv readers expand these escapes, but a shell does not.
         if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
             entries.lose(Loss.ESCAPES, name);
         }

@@ -61,7 +61,9 @@ public final class ExportAdapter {
         }
     }
 
-    /** Uses the most readable format that neither skips nor renames a key. The caller closes the result. */
+    /**
+     * Adapts the keys to the most readable format that neither skips nor renames a key. The caller closes the result.
+     */
     public static Export fitEveryKey(ExportSource source, char separator) {
         return fitEveryKey(source, separator, FileFormat.CSV);
     }

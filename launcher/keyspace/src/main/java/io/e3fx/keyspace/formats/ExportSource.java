@@ -52,7 +52,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * Creates an empty source.
      *
      * @param selection non-overlapping keys and directories, in the order in which they are read
-     * @param arrivesInKeyOrder false if the keys already arrive in output order
+     * @param arrivesInKeyOrder true if the keys arrive sorted by key and must be reordered for the export; false if
+     *     they already arrive in export order
      * @param progress receives the number of keys so far
      */
     public ExportSource(List<TreePath> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
@@ -63,7 +64,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     /**
-     * Creates a source for a v3 directory. Exactly this prefix, which may be empty, is stripped from relative names.
+     * Creates a source for the v3 keys with the given prefix, which may be empty. An export with relative names strips
+     * exactly this prefix from each key.
      */
     public static ExportSource below(Bytes prefix, char separator, IntConsumer progress) {
         ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true, progress);
@@ -109,8 +111,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     /**
-     * Returns the sort key. Inverting the bytes reverses the order of siblings, but keeps a directory before its
-     * subdirectories.
+     * Returns the sort key that puts the key's directory in export order: parents first, then sibling directories from
+     * last to first. The prefix bytes are inverted to reverse the siblings.
      */
     private Bytes order(TreePath key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
@@ -145,7 +147,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         losses = new Losses.Collector(markedLosses);
     }
 
-    /** Returns the losses that apply to every format. */
+    /** Returns what the export cannot preserve in any file format, such as unreadable keys or empty directories. */
     Losses losses() {
         return losses.losses();
     }

@@ -30,7 +30,7 @@ public enum FileFormat {
         return extension;
     }
 
-    /** Returns the format that a file's name indicates; any JSON counts as nested. */
+    /** Returns the format that a file's name indicates. Every {@code .json} file counts as {@code NESTED_JSON}. */
     public static Optional<FileFormat> ofName(String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
         String extension = name.substring(name.lastIndexOf('.') + 1).replace("yml", "yaml");

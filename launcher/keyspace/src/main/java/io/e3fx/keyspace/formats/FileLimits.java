@@ -5,7 +5,7 @@ import io.e3fx.keyspace.syntax.Formats;
 /** Size limits for imports. */
 public final class FileLimits {
 
-    /** The maximum length of a JSON or YAML file, which equals the limit of the syntax check. */
+    /** The maximum length of a JSON or YAML file. The syntax check has the same limit. */
     static final int MAX_CHARACTERS = Formats.MAX_CHARACTERS;
 
     /** The maximum number of keys in a file, and also in a plan. */

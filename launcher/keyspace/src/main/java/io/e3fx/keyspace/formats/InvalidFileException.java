@@ -7,67 +7,70 @@ public final class InvalidFileException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /** The cause. Its message is {@code file.fault.NAME} in the bundles, formatted with the listed arguments. */
+    /** Why the file cannot be imported. Each constant's message has the resource bundle key {@code file.fault.NAME}. */
     public enum Fault {
-        /** Arguments: the path. */
+        /** The file does not exist. Message argument: the path. */
         NOT_FOUND,
-        /** Arguments: the path. */
+        /** The user has no permission to read the file. Message argument: the path. */
         DENIED,
-        /** The file was modified while it was being read. Arguments: the path. */
+        /** The file was modified while it was being read. Message argument: the path. */
         MODIFIED,
-        /** Arguments: the path, the system's message. */
+        /** The file cannot be read. Message arguments: the path and the system's error message. */
         UNREADABLE,
-        /** Arguments: the path, the limit in bytes. */
+        /** The file is too large. Message arguments: the path and the limit in bytes. */
         TOO_LARGE,
-        /** Arguments: the limit in characters. */
+        /** The text is too long. Message argument: the limit in characters. */
         TOO_LONG,
-        /** Arguments: the limit in keys. */
+        /** There are too many keys. Message argument: the maximum number of keys. */
         TOO_MANY,
-        /** Arguments: the limit in levels. */
+        /** The keys are nested too deeply. Message argument: the maximum depth. */
         TOO_DEEP,
-        /** Neither UTF-8 nor UTF-16. Arguments: the line. */
+        /** The text is neither UTF-8 nor UTF-16. Message argument: the line number. */
         ENCODING,
-        /** Binary data. */
+        /** The file contains binary data instead of text. */
         NOT_TEXT,
-        /** Neither the name nor the content identifies a format. Arguments: the file name. */
+        /** Neither the file's name nor its content identifies a format. Message argument: the file name. */
         UNKNOWN,
-        /** A response of the v2 API. */
+        /** The file is a v2 API response, which cannot be imported. */
         V2_RESPONSE,
-        /** The output of {@code consul kv export}. */
+        /** The file is the output of {@code consul kv export}, which is not supported. */
         CONSUL,
-        /** Arguments: the line, the column, the parser's message. */
+        /** The file has a syntax error. Message arguments: the line number, the column and the parser's message. */
         SYNTAX,
-        /** Arguments: the line. */
+        /** A quote is not closed, or text follows the closing quote. Message argument: the line number. */
         UNCLOSED,
-        /** Arguments: the line. */
+        /** A line is not a key-value pair. Message argument: the line number. */
         NO_NAME,
-        /** The top level is not a mapping. */
+        /** The top level of the file is not a mapping of keys to values. */
         NO_NAMES,
-        /** Arguments: the name, the line or 0 in a folder. */
+        /** A key occurs twice. Message arguments: the key and the line number, which is 0 when a folder is imported. */
         DUPLICATE_KEY,
         /** A table has no header row. */
         NO_COLUMNS,
-        /** A row has no key, no value or too many cells. Arguments: the line. */
+        /** A row has no key, no value or too many cells. Message argument: the line number. */
         CELLS,
-        /** Arguments: the line, the value. */
+        /** A TTL is not a number of seconds. Message arguments: the line number and the invalid text. */
         TTL,
-        /** Arguments: the line, the content of the encoding column. */
+        /** A row names an unknown value encoding. Message arguments: the line number and the encoding. */
         VALUE_ENCODING,
-        /** Arguments: the line. */
+        /** The file contains invalid base64. Message argument: the line number. */
         BASE64,
-        /** A malformed Unicode escape. Arguments: the line. */
+        /** A Unicode escape is malformed. Message argument: the line number. */
         ESCAPE,
-        /** Arguments: the line where the second YAML document starts. */
+        /** The file has more than one YAML document. Message argument: the line on which the second one starts. */
         DOCUMENTS,
-        /** A YAML mapping contains an alias of itself. Arguments: the line. */
+        /** A YAML mapping contains an alias of itself. Message argument: the line number. */
         RECURSIVE,
-        /** A YAML merge key has a value that is not a mapping. Arguments: the line. */
+        /** A YAML merge key has a value that is not a mapping. Message argument: the line number. */
         MERGE_KEY,
-        /** There is no list of connections. */
+        /** The file has no {@code connections} list. */
         NO_CONNECTIONS,
-        /** Arguments: the connection, the fields. */
+        /** A connection has unknown fields. Message arguments: the connection and the fields. */
         UNKNOWN_FIELDS,
-        /** Arguments: the connection, the fields with their allowed values. */
+        /**
+         * A connection has invalid field values. Message arguments: the connection, and the fields with their allowed
+         * values.
+         */
         INVALID_FIELDS
     }
 

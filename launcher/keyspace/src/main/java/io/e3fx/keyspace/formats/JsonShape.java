@@ -7,18 +7,18 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The kind of a JSON document, detected from its whole structure. Our nested and flat exports cannot be mistaken for
- * another kind: they contain only objects and strings, whereas the others have an array, a number or a boolean. The
- * exception is an empty response of the JSON gateway, which has only strings and is recognized by its complete header.
+ * The kind of a JSON document, detected from its whole structure. e3fx's nested and flat exports contain only objects
+ * and strings, whereas every other kind has an array, a number or a boolean. The exception is an empty response of the
+ * JSON gateway, which is recognized by its complete header instead.
  */
 enum JsonShape {
-    /** An object whose names are keys. */
+    /** A JSON object whose field names are etcd keys. */
     KEYS,
     /** A v3 range response, as etcdctl and the JSON gateway print it. */
     ETCDCTL,
     V2_RESPONSE,
     CONSUL,
-    /** Any other array, or a scalar. */
+    /** A scalar, or an array that matches none of the other shapes. */
     OTHER;
 
     private static final int MAX_DEPTH = 3;

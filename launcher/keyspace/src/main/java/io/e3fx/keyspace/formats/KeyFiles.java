@@ -72,7 +72,7 @@ public final class KeyFiles {
         if (named.isPresent() || text.startsWith('{')) {
             return named.orElse(FileFormat.NESTED_JSON);
         }
-        // Spreadsheets save a UTF-16 table as .txt.
+        // Accept a .txt file that has a CSV header, because spreadsheets save UTF-16 tables with that extension.
         if (name.endsWith(".tsv") || (name.endsWith(".txt") && CsvFile.hasHeader(text))) {
             return FileFormat.CSV;
         }
@@ -105,8 +105,8 @@ public final class KeyFiles {
     }
 
     private static List<Path> list(Path folder, int maxFiles) throws InvalidFileException {
-        // Fail on an overlong list instead of truncating it. Skipped files and empty folders yield no keys, so the key
-        // limit might not catch the truncation later.
+        // Fail if the folder has too many files, instead of truncating the list. The later check of the key limit might
+        // miss a truncation, because skipped files and empty folders yield no keys.
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();
             if (files.size() > maxFiles) {

@@ -85,7 +85,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        // A file with relative names cannot contain the key that has the same name as the directory.
+        // A key named like the directory itself has no relative name, so a file with relative names always omits it.
         return key -> losses.names().containsKey(Loss.PARTIAL)
                 || (contents.naming() == FileContents.Naming.RELATIVE
                         && key.bytes().equals(top.bytes()))
@@ -93,8 +93,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     /**
-     * Returns the prefix to prepend to absolute keys. If all keys are already in the directory, they keep their names.
-     * Otherwise they are moved into it, without doubling the separator.
+     * Returns the prefix to prepend to a file's absolute keys. If all keys are already in the directory {@code top},
+     * they keep their names. Otherwise the prefix moves them into {@code top}, without doubling the separator.
      */
     Bytes beforeWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
         boolean areInside = top.isRoot()
@@ -103,7 +103,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         return areInside ? Bytes.EMPTY : undoubled(entries.get(), prefix);
     }
 
-    /** Drops the separator that ends the prefix if every name starts with one. */
+    /** Removes the prefix's trailing separator if every entry's name starts with a separator. */
     Bytes undoubled(Stream<FileEntry> entries, Bytes prefix) {
         return !prefix.isEmpty() && entries.allMatch(entry -> entry.name().indexOf(separator, 0) == 0)
                 ? prefix.slice(0, prefix.size() - 1)

@@ -6,7 +6,7 @@ public enum Loss {
     TTL,
     /** The key is omitted because the format cannot represent its bytes or its nesting depth. */
     BYTES,
-    /** The key has another name in the file. */
+    /** The key is written to the file under a different name. */
     RENAMED,
     /** Too many other keys have the same name in the file: the key is omitted. */
     NAME_TAKEN,
@@ -14,17 +14,17 @@ public enum Loss {
     LOST_BYTES,
     /** An empty directory is omitted. */
     EMPTY_DIRECTORY,
-    /** A key that e3w uses as a directory marker is omitted. */
+    /** The key is omitted, because it is a directory placeholder of e3w, a web UI for etcd. */
     MARKER,
     /** The exported directory's own value is omitted, because it has no relative name. */
     OWN_VALUE,
-    /** The file has a name without a value. */
+    /** An entry in the file is skipped, because it has a name but no value. */
     NO_VALUE,
-    /** The file has a list, whose elements have no names. */
+    /** A list in the file is skipped, because its elements have no names to use as keys. */
     LIST,
-    /** The file has an empty name. */
+    /** An entry in the file is skipped, because its key would be empty. */
     NAME,
-    /** A range of keys that the user may not read. */
+    /** A range of keys is omitted, because the user may not read it. */
     UNREADABLE,
     /** The value is imported, but backslashes that may be meant literally were read as escapes. */
     ESCAPES,
@@ -35,8 +35,8 @@ public enum Loss {
     /** Git or Finder metadata is skipped. */
     METADATA,
     /**
-     * The file contains only part of a range. In {@link Losses}, the count is the number of keys in the whole range,
-     * and the only name is the number of keys in the file.
+     * The file contains only part of a range. For this loss, {@link Losses} holds two numbers: its count is the number
+     * of keys in the whole range, and its name list holds the number of keys in the file.
      */
     PARTIAL
 }

@@ -17,7 +17,10 @@ final class PropertiesFile {
 
     private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
 
-    /** A drive letter and a single backslash, which Java drops or reads as an escape. */
+    /**
+     * Matches the start of a Windows path with an unescaped backslash. An import warns about it, because
+     * {@code Properties} drops the backslash or reads it as an escape.
+     */
     private static final Pattern WINDOWS_PATH = Pattern.compile("(?<=[\\s=:])[A-Za-z]:\\\\[^\\\\]");
 
     private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
@@ -31,13 +34,13 @@ final class PropertiesFile {
             one.setProperty(entry.name().text(), entry.value().text());
             StringWriter text = new StringWriter();
             one.store(text, null);
-            // The first line is the date.
+            // Skip the first line, which is the date comment that store() adds.
             String line = text.toString().lines().toList().getLast();
             for (int i = 0; i < line.length(); i++) {
                 char c = line.charAt(i);
                 if (i == line.length() - 1
                         && QUOTED.matcher(entry.value().text()).matches()) {
-                    // The escape tells an import that the quotes are intended.
+                    // Escape the closing quote, so that an import does not warn about the quotes around the value.
                     out.write('\\');
                 }
                 if (c >= ' ' && c <= '~') {

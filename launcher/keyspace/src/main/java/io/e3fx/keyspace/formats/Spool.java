@@ -44,7 +44,10 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     private final List<Run> runs = new ArrayList<>();
     private long bufferedBytes;
 
-    /** A file channel would not work here, because interrupting one reader would close it for all readers. */
+    /**
+     * The temporary file; null until the first spill. It is not a {@code FileChannel}, because interrupting one reader
+     * would close a channel for all readers.
+     */
     private @Nullable RandomAccessFile file;
 
     private @Nullable Path undeleted;
@@ -125,7 +128,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
                 Files.deleteIfExists(undeleted);
             }
         } catch (IOException _) {
-            // The file is deleted on exit.
+            // Safe to ignore: the file is deleted when the JVM exits, at the latest.
         }
     }
 

@@ -62,7 +62,8 @@ public final class SpooledFile implements AutoCloseable {
         try {
             KeyFiles.read(place, separator, found);
         } catch (InvalidFileException | RuntimeException e) {
-            // A parser may fail in any way on a text that has changed since it was validated.
+            // If the file changed while it was being read, report that instead. A parser may fail in any way on text
+            // that has changed since validation.
             if (version(place.toFile()).equals(before)) {
                 throw e;
             }

@@ -79,7 +79,7 @@ final class TextFile {
         return length;
     }
 
-    /** Whether this is the first character after any leading whitespace. */
+    /** Whether {@code c} is the text's first non-whitespace character. */
     boolean startsWith(char c) {
         return firstVisible == c;
     }

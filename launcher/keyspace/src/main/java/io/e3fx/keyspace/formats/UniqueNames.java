@@ -13,12 +13,15 @@ import java.util.Locale;
  */
 final class UniqueNames implements AutoCloseable {
 
-    /** Limits the output size, which grows quadratically with the number of names that collide. */
+    /**
+     * The maximum number of underscores appended to a name. It limits the output size, which grows quadratically with
+     * the number of names that collide.
+     */
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
     /**
-     * The rank offset of keys that keep their name. Names are assigned to directories first, then to keys that can keep
-     * their name, then to the remaining keys in order.
+     * Added to the sort rank of a key that keeps its name. The ranks ensure that names are assigned to directories
+     * first, then to keys that can keep their name, then to the remaining keys in order.
      */
     private static final long UNCHANGED_RANK = 1L << Integer.SIZE;
 
@@ -29,7 +32,10 @@ final class UniqueNames implements AutoCloseable {
     private final FileFormat format;
     private final char separator;
 
-    /** The requested names, sorted by stem. Each entry's name holds only the trailing underscores. */
+    /**
+     * The requested names, sorted by stem (the name without trailing underscores). The stem is the sort key, so each
+     * entry's name holds only the underscores.
+     */
     private final Spool claims = new Spool();
 
     /** The assigned suffixes, sorted by the key's position and then by suffix length. */
@@ -79,13 +85,13 @@ final class UniqueNames implements AutoCloseable {
         while (end > 0 && name.charAt(end - 1) == filler(format, separator)) {
             end--;
         }
-        // Some file systems ignore case.
+        // For a folder export, names that differ only in case collide, because some file systems ignore case.
         String stem =
                 format == FileFormat.FOLDER ? name.substring(0, end).toLowerCase(Locale.ROOT) : name.substring(0, end);
         claims.add(Bytes.of(stem), rank, new FileEntry(Bytes.of(name.substring(end)), mark));
     }
 
-    /** Resolves all collisions. Call once, after the last claim. */
+    /** Resolves all name collisions. Call once, after the last call to {@code claim}. */
     void resolve() {
         Bytes stem = Bytes.EMPTY;
         BitSet directories = new BitSet();

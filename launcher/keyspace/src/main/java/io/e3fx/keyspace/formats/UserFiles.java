@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /** Reads the files that a user supplies. Methods that take a path block. Stateless. */
 public final class UserFiles {
 
-    /** The maximum file size, which fits {@link Formats#MAX_CHARACTERS} in UTF-16. */
+    /** The maximum file size: enough for {@link Formats#MAX_CHARACTERS} characters in UTF-16. */
     public static final int MAX_BYTES = 2 * Formats.MAX_CHARACTERS;
 
     /** Characters that some operating systems forbid in file names. */
@@ -60,8 +60,8 @@ public final class UserFiles {
     }
 
     /**
-     * Converts a read failure to an exception that states the cause, which the messages of the most common I/O
-     * exceptions omit.
+     * Converts a read failure to an exception that says why the file could not be read. The messages of the most common
+     * I/O exceptions give only the path.
      */
     public static InvalidFileException unreadable(Path file, IOException failure) {
         return switch (failure) {

@@ -32,7 +32,10 @@ final class YamlFile {
     private static final Pattern PLAIN_NAME =
             Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z][\\w./-]{0,100}");
 
-    /** Matches a line that a block scalar preserves exactly. Trailing whitespace is safer in quotes. */
+    /**
+     * Matches a line that can safely be written in a YAML block scalar. A line with trailing whitespace does not match,
+     * because quotes preserve such whitespace more reliably.
+     */
     private static final Pattern LINE = Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
 
     private static final DumpSettings DUMPED = DumpSettings.builder()

@@ -82,7 +82,7 @@ final class YamlReader {
         maxVisits = MAX_VISITS + (entries.isBounded() ? 0 : 10 * length);
     }
 
-    /** Reads a text of the given length, whose syntax is valid. */
+    /** Reads the keys from YAML text of the given length. The text must be syntactically valid. */
     static void read(Reader in, long length, char separator, EntryCollector entries) throws InvalidFileException {
         new YamlReader(in, length, separator, entries).readDocument();
     }
@@ -103,7 +103,10 @@ final class YamlReader {
         }
     }
 
-    /** Consumes the start of a mapping that need not stay in memory, because no alias can refer to it. */
+    /**
+     * If the next value is a mapping that is to be streamed, consumes its start event and returns true. A mapping with
+     * an anchor is never streamed, because it must stay in memory for its aliases.
+     */
     private boolean startsStreamedMapping() {
         boolean isStreamed = !entries.isBounded()
                 && parser.peekEvent() instanceof MappingStartEvent start

@@ -20,11 +20,14 @@ public record KeyDifference(
     public enum Kind {
         /** The key exists only at the source. */
         NEW,
-        /** The values differ, or at least one of the keys expires and they do not share a lease. */
+        /**
+         * The source and destination keys differ in value or expiry. Their expiry counts as equal only if neither
+         * expires or both share a lease.
+         */
         CHANGED,
         /** The key exists only at the destination. */
         ONLY_IN_TARGET,
-        /** The plan excludes the key. */
+        /** The plan excludes the key, for example because it cannot be written at the destination. */
         BLOCKED,
         SAME;
 

@@ -18,7 +18,7 @@ public final class LocalFiles {
         /** The file exceeds the maximum value size. */
         record TooLarge(int maxBytes) implements Content {}
 
-        /** The file is not valid UTF-8, so its bytes might not be preserved. */
+        /** The file is not valid UTF-8, so it cannot be read as text without loss. */
         record NotText() implements Content {}
 
         record Unreadable(String details) implements Content {}

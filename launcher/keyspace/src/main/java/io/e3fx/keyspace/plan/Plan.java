@@ -223,7 +223,9 @@ public record Plan(
         return puts().stream().mapToLong(item -> item.source().valueBytes()).sum();
     }
 
-    /** Returns the keys whose values may have lost non-UTF-8 bytes. */
+    /**
+     * Returns the source keys whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD.
+     */
     public List<Key> corrupt() {
         return puts().stream()
                 .map(PlanItem::source)

@@ -88,7 +88,8 @@ public final class PlanRun implements Job {
                 : Set.of();
         sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(item ->
                         vacated.contains(item.target()) ? item.target().bytes().size() : 0)
-                // Write the keys that expire soonest first, because remaining TTLs are computed only once.
+                // Write the keys that expire soonest first. Remaining TTLs are computed only once, so any delay extends
+                // a key's life.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
@@ -193,7 +194,7 @@ public final class PlanRun implements Job {
                     counts.put(delete.key(), destination.count(prefix, _ -> checkRunning(task)));
                 }
             } catch (EtcdException | CancellationException _) {
-                // Without a key count, the report lists the prefix as one directory.
+                // Continue without a key count. The report then lists the prefix as one directory.
             } catch (InterruptedException _) {
                 interrupted(task);
             }
@@ -221,7 +222,10 @@ public final class PlanRun implements Job {
         return deletes;
     }
 
-    /** Reads the keys under a modified prefix. If that yields no keys, reports the reason. */
+    /**
+     * Reads the keys under a prefix that was modified after the preview. If there are none or they cannot be read,
+     * reports a failure to the task and returns an empty list.
+     */
     private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
         Key key = prefix.key();
         try {

@@ -30,17 +30,17 @@ public final class Planner {
     }
 
     /**
-     * Whether a read failed because the key or prefix does not exist. Returns false if the name contains U+FFFD,
-     * because the key may exist under its original name, which is not valid UTF-8.
+     * Whether a read failed because the key or prefix does not exist. Returns false if the name contains U+FFFD: that
+     * character may have replaced invalid UTF-8, so the key may still exist under its original name.
      */
     public static boolean isMissing(EtcdException failure) {
         return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));
     }
 
     /**
-     * Reads the targets of the sources, and plans one put per entry. Blocks.
+     * Reads the current entries at the target keys, and plans one put per source entry. This method blocks.
      *
-     * @param omitted what the sources lack because it could not be read
+     * @param omitted the data that could not be read and is therefore missing from the sources
      * @param readAt when the sources were read
      * @throws TooLargeException if the existing values are too large to keep in memory
      */

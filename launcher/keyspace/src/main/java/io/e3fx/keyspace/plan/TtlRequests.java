@@ -39,7 +39,7 @@ public final class TtlRequests {
         return withTtl(node, Ttl.NONE);
     }
 
-    /** Returns the time until the expiration plus {@code more}, and at least one second. */
+    /** Returns the remaining TTL plus {@code more}. The result is at least one second. */
     public static Duration extended(Instant expiration, Duration more, Instant now) {
         Duration whole =
                 expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;
@@ -47,8 +47,8 @@ public final class TtlRequests {
     }
 
     /**
-     * Whether setting the TTL could corrupt the value by writing back its lossy form. A refresh is safe, because it
-     * does not send the value.
+     * Whether setting the TTL could corrupt the value. v2 responses replace invalid UTF-8 with U+FFFD, and setting a
+     * TTL writes that value back. A refresh is safe, because it does not send the value.
      */
     public static boolean sendsLostBytes(Versioned node) {
         return node.value().filter(LostBytes::areIn).isPresent();

@@ -104,7 +104,7 @@ public final class TtlRun implements Job {
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
-        // Fewer steps than targets means that the task was cancelled while it was still reading.
+        // If the report does not count every target, the task was cancelled while it was still reading the targets.
         boolean wasCancelled = report.totalCount() < targets.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),
@@ -119,7 +119,8 @@ public final class TtlRun implements Job {
             return Optional.of(
                     node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
         }
-        // In v3, only entries have a lease. A write here would change the key that has the same name as the prefix.
+        // Reject a v3 directory, which is only a prefix and cannot have a lease. Writing its TTL would instead change
+        // the key of the same name.
         if (keys.revisions().isPresent() && TtlRequests.remove(node) instanceof Write.Extension) {
             return Optional.of(FlatDestination.ttlUnsupported(node.key(), separator));
         }

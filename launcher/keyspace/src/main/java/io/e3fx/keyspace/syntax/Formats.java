@@ -14,7 +14,10 @@ public final class Formats {
     /** Longer values are neither validated nor reformatted; they are not meant to be read by people. */
     public static final int MAX_CHARACTERS = 8_000_000;
 
-    /** The parsers reject deeper nesting, which is unreadable anyway. This bounds recursion. */
+    /**
+     * The maximum nesting depth that the parsers accept, which bounds their recursion. Deeper nesting is unreadable
+     * anyway.
+     */
     public static final int MAX_DEPTH = 200;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";

@@ -2,7 +2,9 @@ package io.e3fx.keyspace.syntax;
 
 import java.util.List;
 
-/** Tokenizes the line-oriented formats: YAML and settings. Stateless. */
+/**
+ * Tokenizes the line-oriented formats: YAML, and {@code name=value} settings as in INI and properties files. Stateless.
+ */
 final class LineTokens {
 
     private LineTokens() {}

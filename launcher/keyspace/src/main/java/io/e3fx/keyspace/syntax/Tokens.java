@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A single-pass scanner for syntax highlighting that accepts any input. Confined to its caller. */
+/** A single-pass scanner for syntax highlighting that accepts any input. Not thread-safe. */
 final class Tokens {
 
     private static final Set<String> WORDS = Set.of("true", "false", "null");

@@ -45,7 +45,7 @@ final class Xml implements FormatRules {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
-        // A document fragment may omit its namespace declarations.
+        // Ignore namespaces, because the value may be a document fragment that lacks their declarations.
         factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
         return factory.createXMLStreamReader(new StringReader(value));
     }
@@ -75,8 +75,8 @@ final class Xml implements FormatRules {
     }
 
     /**
-     * Reads the content of the current element or document. Whitespace is significant only as the sole content or in
-     * mixed content.
+     * Reads the content of the current element or document. Whitespace between child nodes is dropped, unless the
+     * element also contains text.
      */
     private static List<Object> content(XMLStreamReader in) throws XMLStreamException {
         List<Object> parts = new ArrayList<>();
@@ -152,7 +152,8 @@ final class Xml implements FormatRules {
     }
 
     /**
-     * Flags the pieces inside elements whose whitespace is significant: those with text content or {@code xml:space}.
+     * Returns, for each piece, whether it is inside an element whose whitespace is significant. Such an element is a
+     * leaf, contains text, or has an {@code xml:space} attribute.
      */
     private static boolean[] mixed(List<Piece> pieces) {
         int[] parent = new int[pieces.size()];

@@ -55,7 +55,10 @@ final class Yaml implements FormatRules {
     /** Omits the tag for both plain and quoted scalars. */
     private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
 
-    /** Longer scalars count as strings, because the regular expression would recurse too deeply on them. */
+    /**
+     * A scalar longer than this is treated as a string without being matched against {@code NON_STRING}, because the
+     * match would recurse too deeply.
+     */
     private static final int MAX_NUMBER_LENGTH = 100;
 
     @Override
@@ -80,8 +83,8 @@ final class Yaml implements FormatRules {
             return new FormatCheck.Valid();
         } catch (MarkedYamlEngineException failure) {
             String problem = String.valueOf(failure.getProblem());
-            // The parser notices a missing colon or closing quote only several lines later. The exception's context
-            // mark shows where the token starts.
+            // For a missing colon or closing quote, report the context mark, which is where the token starts. The
+            // parser notices these errors only several lines later.
             boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
             return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
                     .map(mark -> new FormatCheck.Invalid(
@@ -237,7 +240,7 @@ final class Yaml implements FormatRules {
             }
             return events.hasNext() == others.hasNext();
         } catch (YamlEngineException _) {
-            // The parser fails on comments in unusual positions.
+            // Treat values that cannot be parsed as different. The parser fails on comments in unusual positions.
             return false;
         }
     }

@@ -40,9 +40,9 @@ public record KeyTally(Map<Effect, Integer> counts) {
     }
 
     /**
-     * The effects of the writes of one group.
+     * Returns the tally for one atomic group of writes.
      *
-     * @param treeKeyCounts how many keys the deleted directories have, where that is known
+     * @param treeKeyCounts the number of keys in each deleted directory, if known
      */
     public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
         return writes.stream()

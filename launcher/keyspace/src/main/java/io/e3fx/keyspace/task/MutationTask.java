@@ -40,7 +40,7 @@ public final class MutationTask {
         this.maxInFlight = maxInFlight;
     }
 
-    /** Whether groups are atomic and directories are only prefixes. */
+    /** Whether the store is v3, where a group of writes is atomic and directories are only prefixes. */
     public boolean hasTransactions() {
         return keys.revisions().isPresent();
     }
@@ -54,12 +54,20 @@ public final class MutationTask {
         apply(groups, Map.of(), notDone);
     }
 
-    /** Adds and applies the groups, counting each deleted directory as the given number of keys in the report. */
+    /**
+     * Adds the groups as steps and applies them.
+     *
+     * @param treeKeyCounts the number of keys to report for each deleted directory
+     */
     public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> notDone) {
         apply(groups, treeKeyCounts, notDone, _ -> {});
     }
 
-    /** Adds and applies the groups, and also reports the applied writes after each request. */
+    /**
+     * Adds the groups as steps and applies them.
+     *
+     * @param applied receives the applied writes after each request
+     */
     public void apply(
             List<Group> groups,
             Map<Key, Integer> treeKeyCounts,

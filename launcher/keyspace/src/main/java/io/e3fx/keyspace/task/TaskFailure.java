@@ -27,8 +27,8 @@ public sealed interface TaskFailure {
     }
 
     /**
-     * Keys under the prefix were modified after they were read, and the unmodified keys could not be deleted one by
-     * one.
+     * A prefix was not deleted, because keys under it were modified after they were read. The fallback, deleting the
+     * unmodified keys one by one, was not possible either.
      */
     record PrefixChanged(Key key) implements TaskFailure {}
 

@@ -42,8 +42,8 @@ public final class DeleteCounter {
     }
 
     /**
-     * Counts the keys of one delete. If they are few enough for undo, those written after its {@code maxRevision} are
-     * not counted. Blocks.
+     * Counts the keys that one prefix delete removes. Keys written after the delete's {@code maxRevision} are excluded,
+     * unless there are too many keys to read individually. Blocks.
      */
     private static DeleteCount count(KeyAccess keys, Write.DeletePrefix delete)
             throws EtcdException, InterruptedException {
@@ -58,7 +58,8 @@ public final class DeleteCounter {
                     ? new Exact(Math.toIntExact(revisions.get().count(delete)), 0, false)
                     : new AtLeast(tooLarge.count() - 1);
         }
-        // Ignore the key /a of the prefix /a/: a prefix permission does not cover it, so the delete leaves it out.
+        // When /a/ is deleted, ignore that the key /a itself is unreadable. A permission on the prefix /a/ does not
+        // cover that key, so the delete skips it.
         Optional<KeyRange> unreadable = affected.unreadable().stream()
                 .filter(range -> !range.contains(delete.key()))
                 .findFirst();

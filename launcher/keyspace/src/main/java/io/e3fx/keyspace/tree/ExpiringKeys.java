@@ -14,7 +14,10 @@ import java.util.Optional;
  * @param hasUnread whether some paths were not read
  */
 public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
-    /** Limits the reads made before a dialog opens. Each path costs a round trip, and 10,000 may be selected. */
+    /**
+     * The maximum number of paths that are checked for a TTL before a dialog opens. Each path costs a round trip, and
+     * the user may have selected 10,000.
+     */
     public static final int MAX_PROBED_PATHS = 50;
 
     /**

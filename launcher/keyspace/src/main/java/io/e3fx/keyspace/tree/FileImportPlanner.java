@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Reads local files and folders into the entries that an import will write. Not thread-safe. */
 public final class FileImportPlanner {
 
-    /** Folders nested more deeply are unlikely to be meant for import, and are skipped. */
+    /** The maximum folder depth. Deeper folders are skipped, because they are unlikely to be meant for import. */
     private static final int MAX_DEPTH = 16;
 
     private final Map<TreePath, Path> files = new LinkedHashMap<>();

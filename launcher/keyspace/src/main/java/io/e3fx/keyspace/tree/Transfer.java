@@ -22,7 +22,8 @@ public record Transfer(Kind kind, List<Route> routes) {
          */
         public boolean mayComeFrom(TreePath key, List<KeyRange> ranges) {
             TreePath origin = key.moved(/* source= */ target, /* target= */ source);
-            // To or from the root, or with different separators, several source keys can have the same target.
+            // Several source keys can map to the same target key if one end of the route is the root, or if the
+            // separators differ. In that case any range may contain the source.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
             return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin.key()));
         }

@@ -168,7 +168,9 @@ public final class TreePlanner {
     }
 
     /**
-     * Compares the wanted keys with this keyspace. {@code mayOmit} matches keys that {@code wanted} may have missed.
+     * Compares the wanted keys with this keyspace.
+     *
+     * @param mayOmit matches the keys that may exist at the source even if they are missing from {@code wanted}
      */
     private Differences compare(
             Transfer transfer, Subtree wanted, Predicate<TreePath> mayOmit, Losses losses, Scope scope)

@@ -4,9 +4,9 @@ import io.e3fx.client.tree.Subtree;
 import java.util.List;
 
 /**
- * The sources of a transfer. Immutable.
+ * The entries that a transfer copies or moves. Immutable.
  *
- * @param sources one subtree per route
+ * @param sources one subtree for each source path of the transfer
  * @param skippedFiles the names of the local files that cannot be imported
  */
 public record WantedEntries(List<Subtree> sources, List<String> skippedFiles) {

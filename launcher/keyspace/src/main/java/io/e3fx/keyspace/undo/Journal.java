@@ -69,7 +69,10 @@ public final class Journal {
         return undone.isEmpty() ? Optional.empty() : entry(undone.getLast());
     }
 
-    /** Returns the node that undo or redo wrote to restore a past state, or the given node if it was never restored. */
+    /**
+     * Returns the version that an undo or redo wrote to restore {@code past}, or {@code past} itself if it was never
+     * restored.
+     */
     public Stored current(Stored past) {
         Stored now = restored.get(NodeVersion.of(past));
         return now == null ? past : now;
@@ -92,7 +95,9 @@ public final class Journal {
         return new Journal(limits, next, TreePVector.empty(), restored, sizeBytes + size).trimmed();
     }
 
-    /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
+    /**
+     * Records that a change was undone or redone. {@code now} is the resulting key or directory, absent after a delete.
+     */
     Journal markApplied(long number, int item, Direction direction, Optional<Stored> now) {
         int position = position(number);
         if (position < 0) {
@@ -151,7 +156,7 @@ public final class Journal {
         return node.isPresent() ? versions.minus(NodeVersion.of(node.get())) : versions;
     }
 
-    /** Uses binary search, since entries are sorted by number. Returns -1 if there is no such entry. */
+    /** Returns the position of the entry with this number, or -1 if there is none. The entries are sorted by number. */
     private int position(long number) {
         int low = 0;
         int high = entries.size() - 1;

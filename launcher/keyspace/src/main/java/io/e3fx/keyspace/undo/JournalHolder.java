@@ -29,7 +29,10 @@ public final class JournalHolder {
         return numbers.incrementAndGet();
     }
 
-    /** Reserves consecutive numbers for groups, and returns the first. */
+    /**
+     * Reserves {@code count} consecutive group numbers and returns the first. Changes with the same group number are
+     * undone together.
+     */
     long nextGroups(int count) {
         return groups.getAndAdd(count);
     }

@@ -135,7 +135,10 @@ public final class JournaledKeys extends ForwardingReads {
         return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))));
     }
 
-    /** The entry number of a view from {@link #asOneEntry}. The entry exists only after the first write. */
+    /**
+     * Returns the number of the journal entry that receives this view's writes. Valid only for a view returned by
+     * {@link #asOneEntry}. The entry exists only after the first write.
+     */
     public long number() {
         return target.orElseThrow().number();
     }
@@ -201,8 +204,8 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     /**
-     * Whether a v3 request changed any key. A transaction that writes nothing still reports a revision, but that
-     * revision belongs to an unrelated change.
+     * Whether a v3 request changed any key. The response's revision cannot show this, because a transaction that writes
+     * nothing reports the revision of an unrelated change.
      */
     public static boolean isWrittenByV3(RawRequest request, RawReply reply) {
         return reply.isSuccess()
@@ -223,8 +226,8 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     /**
-     * Records the changes of a raw request. A transaction with a put may have moved a value, so it is undone
-     * atomically.
+     * Records the changes of a raw request. If they include a put, they are undone atomically, because a transaction
+     * may have moved a value from one key to another.
      */
     private void recordRequest(List<Change> changes) {
         if (changes.isEmpty()) {

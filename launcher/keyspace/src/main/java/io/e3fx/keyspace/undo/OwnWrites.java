@@ -15,8 +15,8 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /**
-     * The number of revisions remembered, which equals the key limit of a plan. The editor looks up a change
-     * long before it is evicted.
+     * The number of revisions remembered, which equals the maximum number of keys in a plan. This is enough, because
+     * the editor looks up a revision long before the revision is evicted.
      */
     static final int MAX_ENTRIES = 10_000;
 

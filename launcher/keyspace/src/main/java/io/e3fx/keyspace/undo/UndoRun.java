@@ -87,7 +87,8 @@ public final class UndoRun implements Job {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
         Collection<List<Integer>> groups = groups(entry, direction);
-        // Start a new round when a key repeats, because its next guard depends on the previous write's result.
+        // Apply the groups in rounds that write each key only once, because the guard of a key's next write depends on
+        // the result of its previous write.
         List<List<Integer>> round = new ArrayList<>();
         Set<Key> written = new HashSet<>();
         for (List<Integer> group : groups) {

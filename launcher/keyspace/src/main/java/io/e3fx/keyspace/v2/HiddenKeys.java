@@ -15,7 +15,10 @@ public final class HiddenKeys {
         return !key.bytes().equals(directory.bytes()) && (V2Names.isHidden(key) || isUnlisted(directory, key.parent()));
     }
 
-    /** Whether a watch of the root omits the changes to the key. Always false for v3. */
+    /**
+     * Whether a v2 watch of the root directory misses changes to this key because the key is hidden. Always false for
+     * v3.
+     */
     public static boolean isUnwatched(KeyValues keys, Key key) {
         return keys.revisions().isEmpty() && V2Names.isInHidden(V2Names.path(key));
     }

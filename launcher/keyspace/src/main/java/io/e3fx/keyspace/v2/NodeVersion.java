@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Identifies one state of a key by its mod revision. A v2 directory is identified by its expiration instead, because an
- * update does not change its index.
+ * Identifies one version of a key by its mod revision. A version of a v2 directory is identified by its expiration
+ * instead, because updating a directory does not change its index.
  */
 public record NodeVersion(Key key, long modRevision, Optional<Instant> expiration) {
     public static NodeVersion of(Stored node) {

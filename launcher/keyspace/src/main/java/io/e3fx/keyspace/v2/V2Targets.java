@@ -29,9 +29,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The targets of a plan whose source or destination stores directories, which may be empty or have a TTL.
+ * The targets of a plan whose source or destination is a v2 store. Such a store has real directories, which may be
+ * empty or have a TTL.
  *
- * @param areWritten false for a v3 destination, where a directory is only a prefix and cannot have a TTL
+ * @param areWritten whether the directories are written; false for a v3 destination, where a directory is only a prefix
+ *     and cannot have a TTL
  */
 public record V2Targets(
         List<TreeSource> sources,
@@ -41,8 +43,8 @@ public record V2Targets(
         boolean areWritten)
         implements Targets {
     /**
-     * Adds the sources' stored directories to the targets of a v3 destination. The targets of a v2 destination already
-     * have them, and are returned unchanged.
+     * Returns the targets with the sources' v2 directories added. This is needed only for a v3 destination; the targets
+     * of a v2 destination already include the directories.
      */
     public static Targets adapt(Targets targets, List<PlanSource> wanted) {
         if (targets instanceof V2Targets) {
@@ -135,7 +137,11 @@ public record V2Targets(
                 others.map(item -> item.source().path())));
     }
 
-    /** Looks up the paths of the items in the sources, because a key has neither a separator nor an own-key flag. */
+    /**
+     * Returns the tree paths of the items. The paths are looked up in the sources, because a key does not determine its
+     * path: the path also depends on the separator, and on whether the tree lists the key inside a directory of the
+     * same name.
+     */
     private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<TreeSource, KeyRow, TreePath> path) {
         Set<Key> keys = items.stream().map(item -> item.source().key()).collect(Collectors.toSet());
         return sources.stream()

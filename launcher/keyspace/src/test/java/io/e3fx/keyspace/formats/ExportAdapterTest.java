@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Data that a format cannot represent is reported before anything is written. */
+/** Tests that data that a format cannot represent is reported before anything is written. */
 class ExportAdapterTest {
 
     private static final Bytes BYTES = Bytes.of(new byte[] {(byte) 0xff});

@@ -209,7 +209,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void acceptsFormulaLikeBase64InExportedCsv() throws Exception {
+    void readsExportedBase64CellThatLooksLikeAFormula() throws Exception {
         String table = "\uFEFFkey,value,ttl,encoding\n\"k\",\"'+AAA\",,base64\n\"z\",\"1\",,\n";
         assertThat(read("own-export.csv", table).entries())
                 .containsExactly(
@@ -235,7 +235,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void ignoresCommentAfterEmptyVariable() throws Exception {
+    void ignoresCommentAfterEmptyValueInEnvFile() throws Exception {
         assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
                         .entries())
                 .containsExactly(new FileEntry("PASSWORD", ""), new FileEntry("PORT", "80"));
@@ -417,7 +417,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void rejectsKeysBeyondPlanLimit() throws Exception {
+    void rejectsFileWithTooManyKeys() throws Exception {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < FileLimits.MAX_KEYS; i++) {
             text.append('k').append(i).append("=1\n");

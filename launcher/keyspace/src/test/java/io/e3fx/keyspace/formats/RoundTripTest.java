@@ -169,7 +169,8 @@ class RoundTripTest {
             if (random.nextInt(8) == 0) {
                 byte[] binary = new byte[1 + random.nextInt(6)];
                 random.nextBytes(binary);
-                // In base64, 0xf8 starts with "+", as a spreadsheet formula does.
+                // Bytes from 0xf8 up are invalid UTF-8. Some also make the base64 text start with "+", like a
+                // spreadsheet formula.
                 binary[0] = (byte) (0xf8 + random.nextInt(8));
                 value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
             }
@@ -210,7 +211,7 @@ class RoundTripTest {
             List<FileEntry> entries = entries(seed);
             Export export = Exports.of(entries, FileFormat.FOLDER, separator(seed));
             FileContents fitted = Exports.contents(export);
-            // An empty first segment would make the file's path absolute.
+            // No file may escape the folder. For example, an empty first segment would make its path absolute.
             assertThat(fitted.entries())
                     .as("seed %d", seed)
                     .allSatisfy(entry -> assertThat(entry.name()
@@ -228,7 +229,7 @@ class RoundTripTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
-    void folderExportIsPrivate(@TempDir Path home) throws Exception {
+    void exportedFolderIsAccessibleOnlyToOwner(@TempDir Path home) throws Exception {
         Path folder = home.resolve("secrets");
         Exports.of(List.of(new FileEntry("default/db", "password")), FileFormat.FOLDER, '/')
                 .write(folder, _ -> {});

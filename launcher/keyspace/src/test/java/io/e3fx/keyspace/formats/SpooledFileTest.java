@@ -27,7 +27,7 @@ class SpooledFileTest {
 
     @ParameterizedTest
     @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
-    void readsExportsBeyondTheLimitOfAPlan(FileFormat format) throws Exception {
+    void readsFileWithMoreKeysThanOnePlanAllows(FileFormat format) throws Exception {
         List<FileEntry> entries = IntStream.rangeClosed(0, FileLimits.MAX_KEYS)
                 .mapToObj(i -> new FileEntry("k" + (100_000 + i), "Zürich\n" + i))
                 .toList();
@@ -58,7 +58,7 @@ class SpooledFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"é\r\n", "a\r\r\nb", "😀\r", "\r\n\n"})
-    void decodesAcrossBuffersAsFileTextDoes(String part) throws Exception {
+    void streamedDecodingMatchesInMemoryDecodingAcrossBufferBoundaries(String part) throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             byte[] bytes = ("\uFEFF" + part.repeat(20_000)).getBytes(charset);
             try (BufferedReader in = new TextFile(() -> new ByteArrayInputStream(bytes)).open()) {
@@ -68,7 +68,7 @@ class SpooledFileTest {
     }
 
     @Test
-    void rejectsADuplicateWithItsLine() throws Exception {
+    void rejectsDuplicateKeyAndReportsLineNumber() throws Exception {
         Path file = Files.writeString(folder.resolve(".env"), "b=1\na=1\nb=2\n");
         assertThatExceptionOfType(InvalidFileException.class)
                 .isThrownBy(() -> read(file, ""))

@@ -118,7 +118,10 @@ final class ClusterOptions {
         return spec.withMemory(memory).withSecurity(new Security(tls, auth));
     }
 
-    /** Accepts a value that looks like one of the command's own options, such as {@code --host-whitelist}. */
+    /**
+     * Takes the next argument as the option's value, even if it looks like one of the command's own options, such as
+     * {@code --host-whitelist}.
+     */
     static final class AnyValue implements IParameterConsumer {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack.

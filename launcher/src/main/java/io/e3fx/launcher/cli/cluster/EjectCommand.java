@@ -48,7 +48,9 @@ public final class EjectCommand implements Callable<Integer> {
     /** The system property in which the start script passes the directory of the running build. */
     static final String BUILD_FOLDER = "e3fx.build";
 
-    /** The marker file that prevents the start script from deleting a build directory. */
+    /**
+     * The name of a marker file. When the start script deletes old builds, it skips directories that contain this file.
+     */
     private static final String EJECTED = "ejected";
 
     private static final String MARKER_TEXT = """

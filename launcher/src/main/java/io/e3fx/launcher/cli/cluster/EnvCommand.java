@@ -100,14 +100,14 @@ public final class EnvCommand implements Callable<Integer> {
             throw CommandFailure.notRunning(known);
         }
         if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
-            // A detached cluster has no owner process that would renew its certificates.
+            // Renew the certificates here, because a detached cluster has no owner process to do it.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
         Security security = status.layout().settings().security();
         stale(context.environment(), security)
                 .forEach(name -> context.console().out().println(language.unset(name)));
-        // Default to v3 with TLS or auth: a v3 etcdctl warns about v2 variables and prints their values, including the
-        // password.
+        // If the cluster uses TLS or auth, default to the v3 variables. A v3 etcdctl would warn about the v2 variables
+        // and print their values, including the password.
         variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
                 .forEach((name, value) -> context.console().out().println(language.set(name, value)));
         return ExitCode.OK;

@@ -48,7 +48,10 @@ final class FaultText {
         return Duration.ofSeconds(Math.max(1, remaining.toSeconds()));
     }
 
-    /** The fields {@code faults}, {@code clientFaults} and {@code clockShiftMillis}, null if the member did not respond. */
+    /**
+     * Returns the JSON fields {@code faults}, {@code clientFaults} and {@code clockShiftMillis}. Their values are null
+     * if the member did not respond.
+     */
     static JsonObject json(Optional<MemberFaults> reported) {
         return JsonObject.EMPTY
                 .with(

@@ -68,8 +68,8 @@ public final class RunCommand implements Callable<Integer> {
     private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
 
     /**
-     * The wait before SIGTERM on a terminal. It is longer, because the command has probably received Ctrl+C too and is
-     * already cleaning up.
+     * The wait before SIGTERM when running in a terminal. It is longer than the usual wait, because the command has
+     * probably received Ctrl+C too and is already cleaning up.
      */
     private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
 
@@ -157,7 +157,10 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Terminates the command and its descendants while the cluster is still available for their clean-up. */
+    /**
+     * Terminates the command and its descendants. Runs before the cluster stops, so that they can still use it to clean
+     * up.
+     */
     private void terminate(Process process) {
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
         awaitExit(tree, context.console().isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);

@@ -180,7 +180,10 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the current settings if the cluster is running detached and the spec sets its memory or member flags. */
+    /**
+     * Returns the settings of a cluster that is running detached, so that the caller can report changes that are not
+     * yet in effect. Returns empty for any other cluster, or if {@code wanted} sets neither memory nor member flags.
+     */
     private static Optional<ClusterSettings> runningSettings(KnownCluster known, ClusterSpec wanted)
             throws ClusterException {
         if ((wanted.memory().isEmpty() && wanted.memberFlags().isEmpty()) || !known.exists()) {

@@ -52,7 +52,10 @@ public final class YesOption {
         }
     }
 
-    /** A cluster that is shutting down counts as stopped, because the command later waits for its members to exit. */
+    /**
+     * Returns whether the cluster is running. A cluster that is shutting down counts as stopped, because the command
+     * later waits for its members to exit.
+     */
     private static boolean isRunning(KnownCluster known) {
         try {
             ClusterStatus status = known.readStatus();

@@ -12,7 +12,10 @@ import java.util.List;
  */
 record NameFiles(Path home) {
 
-    /** Functions for bash and zsh: {@code _PROGRAM_clusters}, and {@code _PROGRAM_members CLUSTER}. */
+    /**
+     * Returns the bash and zsh functions that list cluster names ({@code _PROGRAM_clusters}) and member names
+     * ({@code _PROGRAM_members CLUSTER}).
+     */
     List<String> posix(String program) {
         return List.of(
                 "_" + program + "_home() {",
@@ -32,7 +35,10 @@ record NameFiles(Path home) {
                 "}");
     }
 
-    /** Functions for fish: {@code __PROGRAM_clusters}, and {@code __PROGRAM_members CLUSTER}. */
+    /**
+     * Returns the fish functions that list cluster names ({@code __PROGRAM_clusters}) and member names
+     * ({@code __PROGRAM_members CLUSTER}).
+     */
     List<String> fish(String program) {
         return List.of(
                 "function __" + program + "_home",

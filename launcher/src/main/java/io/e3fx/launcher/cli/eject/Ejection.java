@@ -128,7 +128,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         return lines;
     }
 
-    /** Returns a unique process name without dots, which a Procfile does not allow. */
+    /** Returns a unique process name. Replaces dots, because a Procfile does not allow them in names. */
     private static String processName(String member, Set<String> taken) {
         String name = member.replace('.', '_');
         while (!taken.add(name)) {
@@ -163,7 +163,10 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         return lines;
     }
 
-    /** Uses a shell if the executable's path has special characters, because systemd rejects quotes in that path. */
+    /**
+     * Formats a command for a systemd unit. If the executable's path needs quoting, runs it through a shell, because
+     * systemd rejects quotes in that path.
+     */
     private static String systemdLine(List<String> command) {
         Stream<String> shell =
                 Quoting.isPlain(command.getFirst()) ? Stream.empty() : Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\"");

@@ -26,7 +26,8 @@ public enum Shell {
             return program.endsWith("pwsh") || program.endsWith("powershell") ? POWERSHELL : SH;
         }
         if (os.isWindows()) {
-            // PowerShell adds .CPL when it starts. PSModulePath is no evidence here: Windows sets it for every process.
+            // PowerShell adds .CPL to PATHEXT when it starts. PSModulePath cannot identify PowerShell here, because
+            // Windows sets it for every process.
             return environment.getOrDefault("PATHEXT", "").contains(".CPL") ? POWERSHELL : CMD;
         }
         return environment.containsKey("PSModulePath") ? POWERSHELL : SH;
@@ -81,7 +82,8 @@ public enum Shell {
 
     private static String cmdLine(List<String> words) {
         String line = join(words, WindowsCommandLine::quote);
-        // Quotes do not protect a percent sign, and cmd.exe takes an escaped quote for the end of the quoted text.
+        // Quoting is enough except in two cases, which need caret escapes: cmd.exe expands a percent sign even inside
+        // quotes, and it treats text after an escaped quote as unquoted.
         if (!line.contains("%") && !line.matches(".*\\\\\".*[&|<>^].*")) {
             return line;
         }
@@ -90,7 +92,8 @@ public enum Shell {
     }
 
     private static String powershellLine(List<String> words) {
-        // PowerShell before 7.3 corrupts such arguments. Start-Process takes a raw command line in every version.
+        // PowerShell before 7.3 corrupts an argument that is empty, contains a quote or ends in a backslash. Use
+        // Start-Process for those, because it takes a raw command line in every version.
         if (words.stream().anyMatch(word -> word.isEmpty() || word.contains("\"") || word.endsWith("\\"))) {
             return "Start-Process -NoNewWindow -Wait " + powershellWord(words.getFirst()) + " "
                     + Quoting.powershell(join(words.subList(1, words.size()), WindowsCommandLine::quote));
@@ -99,7 +102,10 @@ public enum Shell {
         return line.startsWith(words.getFirst()) ? line : "& " + line;
     }
 
-    /** Leaves simple words unquoted. PowerShell would split an option at a dot or colon. */
+    /**
+     * Quotes a word for PowerShell unless it is simple. An option that contains a dot or colon is quoted, because
+     * PowerShell would split it there.
+     */
     private static String powershellWord(String word) {
         return word.matches("--?\\w[\\w-]*|[\\w/][\\w=:./-]*") ? word : Quoting.powershell(word);
     }

@@ -25,7 +25,7 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
             "--timeout", "--dial-timeout",
             "--total-timeout", "--command-timeout");
 
-    /** Maps v2 variables to v3 variables, in order of precedence. */
+    /** Maps etcdctl's v2 environment variables to their v3 equivalents, in order of precedence. */
     private static final List<Map.Entry<String, String>> VARIABLES = List.of(
             Map.entry("ETCDCTL_ENDPOINT", "ETCDCTL_ENDPOINTS"),
             Map.entry("ETCDCTL_PEERS", "ETCDCTL_ENDPOINTS"),

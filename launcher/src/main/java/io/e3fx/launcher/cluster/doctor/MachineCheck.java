@@ -39,8 +39,8 @@ public final class MachineCheck {
     private static final long FEW_BYTES = 128L << 20;
 
     /**
-     * The fsync latency above which a disk counts as slow. Each write to a cluster waits for two fsyncs, and the
-     * election timeout is 500 ms.
+     * The fsync latency above which a disk counts as slow. The threshold is far below the election timeout of 500 ms,
+     * because each write to a cluster waits for two fsyncs.
      */
     private static final Duration SLOW = Duration.ofMillis(20);
 

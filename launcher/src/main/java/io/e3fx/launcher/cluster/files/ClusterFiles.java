@@ -110,7 +110,7 @@ public final class ClusterFiles {
             try {
                 return Optional.of(ClusterRecordCodec.parse(Files.readString(file)));
             } catch (IOException | IllegalArgumentException _) {
-                // This copy is corrupt or missing; the other one is probably intact.
+                // This copy of the cluster record is corrupt or missing. Try the next copy, if there is one.
             }
         }
         throw new ClusterException(

@@ -64,14 +64,17 @@ public record ClusterSecrets(LocalAccess access) {
         return access.security().auth() && !Files.exists(authMarker());
     }
 
-    /** Returns the file that records that auth was enabled. Unlike the secrets, it is deleted with the data. */
+    /**
+     * Returns the marker file whose presence means that auth has been enabled. Unlike the secrets, it is deleted
+     * together with the cluster's data.
+     */
     public Path authMarker() {
         return access.folder().resolve("auth-enabled");
     }
 
     /**
-     * Issues each certificate that is unusable or past half of its lifetime. Keys are kept, so a renewal replaces one
-     * file atomically, and copies of the previous certificates stay valid until they expire.
+     * Reissues each certificate that is unusable or past half of its lifetime. The private keys do not change, so a
+     * renewal replaces only one file, atomically. Copies of the previous certificates stay valid until they expire.
      */
     public void renew(Instant now) throws IOException {
         if (!access.security().tls()) {
@@ -114,8 +117,8 @@ public record ClusterSecrets(LocalAccess access) {
     }
 
     /**
-     * Loads a key pair, or creates it if one of its files is missing. A read error is thrown instead, so that it cannot
-     * replace the CA that clients trust.
+     * Loads a key pair, or creates one if either of its files is missing. Throws if a file exists but is unreadable, so
+     * that a read error never replaces the CA that clients trust.
      */
     private KeyPair keys(String name) throws IOException, GeneralSecurityException {
         if (!Files.notExists(access.certificate(name)) && !Files.notExists(access.key(name))) {

@@ -19,7 +19,9 @@ public final class ClustersLock implements AutoCloseable {
     /** The lock file's name. It is not a valid cluster name, so it cannot clash with a cluster's directory. */
     private static final String FILE = ".lock";
 
-    /** The lock is normally held for milliseconds, but longer while a cluster is being deleted. */
+    /**
+     * How long to wait for the lock. It is normally held for milliseconds, but longer while a cluster is being deleted.
+     */
     private static final Duration DEADLINE = Duration.ofSeconds(15);
 
     private static final Duration PAUSE = Duration.ofMillis(20);

@@ -72,6 +72,6 @@ public sealed interface ClusterCommand {
     /** Removes a member, deletes its data, and adds it again with a new ID. */
     record Wipe(String member) implements ClusterCommand {}
 
-    /** Stops all members and clears the detached marker. */
+    /** Stops all members and deletes the {@code stay} file, which lets members outlive their owner. */
     record Down() implements ClusterCommand {}
 }

@@ -57,7 +57,8 @@ public record OwnerLink(int port, String secret) {
             String response = exchange(socket, secret + " " + OwnerPort.GREETING + "\n");
             return response.startsWith(OwnerPort.OK.trim());
         } catch (SocketTimeoutException _) {
-            // Either the owner is paused, or it was killed and an unresponsive program now uses its port.
+            // Either the owner is paused, or it was killed and an unresponsive program now uses its port. Check the
+            // owner's process to tell which.
             return files.ownerPid().stream()
                     .anyMatch(pid -> ProcessHandle.of(pid).isPresent());
         } catch (IOException _) {

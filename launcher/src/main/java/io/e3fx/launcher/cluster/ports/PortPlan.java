@@ -83,7 +83,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         for (String member : starting) {
             MemberPorts current = portsOf(stored, member);
             if (!probe.isFree(current.peerPort())) {
-                continue; // The member cannot start without its peer port; PeerPort reports that.
+                continue; // The member cannot start without its peer port; the PeerPort class reports the error.
             }
             int own = cluster.entry(member).preferredClientPort();
             int clientPort = own != current.clientPort() && planner.isFreeForAll(own)
@@ -135,7 +135,10 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         /** The first wanted port that belongs to another cluster. */
         private Optional<Integer> others = Optional.empty();
 
-        /** Creates a planner for a new cluster. The members' requested ports are never used as fallbacks. */
+        /**
+         * Creates a planner for a new cluster. It never replaces a busy port with a port that was requested for a
+         * member.
+         */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, Map<String, MemberPorts> wanted) {
             this.probe = probe;
             this.otherPorts = otherPorts;
@@ -145,7 +148,10 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             });
         }
 
-        /** Creates a planner for an existing cluster. Its current and preferred ports are never used as fallbacks. */
+        /**
+         * Creates a planner for an existing cluster. It never replaces a busy port with a member's current or preferred
+         * port.
+         */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, ClusterRecord cluster) {
             this(probe, otherPorts, cluster.ports());
             cluster.members().forEach(member -> taken.add(member.preferredClientPort()));

@@ -13,7 +13,10 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class PortReservation implements AutoCloseable {
 
-    /** All blocks lie below the ephemeral range, so that no outgoing connection can take a reserved port. */
+    /**
+     * The first port of the first block. All blocks lie below the ephemeral range, so that no outgoing connection can
+     * take a reserved port.
+     */
     private static final int FIRST_PORT = 10_000;
 
     private static final int BLOCK_PORTS = 100;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shields a child process from the signals of this process's terminal, and stops it. */
+/** Shields a child process from the signals of this process's terminal, and stops the child on request. */
 public final class DetachedProcess {
     /** Replaces setsid on systems such as macOS. Signals that the shell ignores stay ignored in the JVM it execs. */
     static final List<String> IGNORING_SIGNALS =
@@ -15,10 +15,13 @@ public final class DetachedProcess {
 
     private DetachedProcess() {}
 
-    /** Returns a command prefix that executes the command under the same PID. Empty on Windows. */
+    /**
+     * Returns a command prefix that shields the command from the terminal's signals without changing its PID. Empty on
+     * Windows.
+     */
     public static List<String> commandPrefix() {
         if (OperatingSystem.current().isWindows()) {
-            // Java gives a child with redirected streams its own hidden console.
+            // No prefix is needed, because Java gives a child with redirected streams its own hidden console.
             return List.of();
         }
         return Stream.of(List.of("/usr/bin/setsid"), IGNORING_SIGNALS)
@@ -39,7 +42,7 @@ public final class DetachedProcess {
         Path request = detachedMarker.resolveSibling("stop-" + member.pid());
         try {
             Files.write(request, new byte[0]);
-            // A leftover request would stop a later member with the same PID.
+            // Delete the request file when the member exits, or it would stop a later member with the same PID.
             var _ = member.onExit().thenApply(_ -> request.toFile().delete());
         } catch (IOException _) {
             member.destroyForcibly();

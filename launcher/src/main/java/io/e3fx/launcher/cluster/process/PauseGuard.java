@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Resumes a paused member if its owner dies. A paused member cannot detect that its owner is gone; once resumed, it
- * exits like the others. The guard is a shell that waits for EOF on a pipe from this process.
+ * Resumes a paused member if its owner, this process, dies. Members exit when their owner is gone, but a paused member
+ * cannot notice that until it is resumed. The guard is a shell that waits for EOF on a pipe from this process.
  */
 public final class PauseGuard implements AutoCloseable {
 
-    /** Sends SIGCONT at EOF. EOF always means that this process died, because a normal close kills the shell first. */
+    /**
+     * Waits for EOF on standard input, then resumes the member ({@code $1}) unless the marker file ({@code $2}) exists.
+     * EOF always means that this JVM died, because {@code close} kills the shell first.
+     */
     private static final String SCRIPT = "read -r _ || [ -e \"$2\" ] || kill -CONT \"$1\"";
 
     private final Process shell;

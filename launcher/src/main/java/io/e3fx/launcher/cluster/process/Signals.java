@@ -49,7 +49,7 @@ public final class Signals {
             }
             return true;
         } catch (IOException _) {
-            return false; // A thread has just exited.
+            return false; // A thread exited during the check; the caller retries.
         }
     }
 

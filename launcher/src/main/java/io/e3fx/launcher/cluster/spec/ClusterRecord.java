@@ -66,7 +66,7 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         }
 
         /**
-         * Returns a copy with new ports. If the preferred client port was replaced because it was busy, it remains the
+         * Returns a copy with new ports. A client port that had to be replaced because it was busy remains the
          * preferred port.
          */
         public Entry on(MemberPorts next, OptionalInt busy) {

@@ -40,7 +40,10 @@ public record ClusterSpec(
     private static final int MAX_PORT = 65_535;
     private static final int MIN_PORT = 1024;
 
-    /** The ports of etcd's examples, continued in steps of 10,000. The seventh wraps around to stay a valid port. */
+    /**
+     * The default client port of each member. The first ones follow etcd's examples, and the rest are 10,000 apart. The
+     * seventh is 12379, because 72379 is not a valid port.
+     */
     private static final List<Integer> DEFAULT_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
 
     /** Opens an existing cluster unchanged, or creates three members on the default ports. */
@@ -86,7 +89,7 @@ public record ClusterSpec(
         return new ClusterSpec(OptionalInt.of(members), OptionalInt.of(basePort));
     }
 
-    /** Returns a copy that requests the given heap size, or no change if it is empty. */
+    /** Returns a copy that requests the given heap size. An empty size leaves the cluster's heap size unchanged. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
         return new ClusterSpec(members, basePort, hostWhitelist, size, from, security, memberFlags, seed);
     }
@@ -231,9 +234,10 @@ public record ClusterSpec(
     }
 
     /**
-     * Infers the preferred client port, which older versions did not store. The result is the port just below the peer
-     * port, if that is a default client port and the actual port differs from it by a multiple of ten. Otherwise the
-     * result is the actual port.
+     * Infers the client port that a member originally requested, which older versions did not store.
+     *
+     * <p>A busy port is shifted in steps of ten. So the result is {@code peerPort - 1} if that is a default client port
+     * and differs from the actual client port by a multiple of ten. Otherwise the result is the actual client port.
      */
     public static int preferredClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;

@@ -37,7 +37,11 @@ public record LocalAccess(Path folder, Security security) {
         return secrets().resolve("curlrc");
     }
 
-    /** Returns the certificate of {@code ca}, {@code member}, {@code peer} or {@code client}. */
+    /**
+     * Returns the path of a certificate file.
+     *
+     * @param name {@code ca}, {@code member}, {@code peer} or {@code client}
+     */
     public Path certificate(String name) {
         return secrets().resolve(name + ".crt");
     }
@@ -112,7 +116,7 @@ public record LocalAccess(Path folder, Security security) {
 
     /**
      * Returns client options without credentials, for health checks and admin requests. These requests must work
-     * without a quorum, which logging in would need.
+     * without a quorum, but logging in needs one.
      */
     public ClientOptions guestOptions() throws IOException {
         ClientOptions plain = ClientOptions.defaults();

@@ -74,8 +74,8 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * Returns the heap size that yields the given v3 quota. A member reserves 1/4 of its first 384 MiB of heap and 2/5
-     * of the rest for keys. The quota is 3/4 of that reserve.
+     * Returns the heap size that yields the given v3 quota. A member's memory for keys is 1/4 of the first 384 MiB of
+     * its heap plus 2/5 of the remaining heap. The quota is 3/4 of that memory.
      */
     private static long heapFor(long dataMebibytes) {
         long keys = Math.ceilDiv(dataMebibytes * 4, 3);

@@ -10,11 +10,14 @@ public enum MembershipChange {
     WIPE,
     REMOVE;
 
-    /** More processes would overload a laptop, and etcd recommends at most seven members. */
+    /**
+     * The size limit of a local cluster. It already exceeds the seven members that etcd recommends, and more processes
+     * would overload a laptop.
+     */
     private static final int MAX_MEMBERS = 9;
 
     /**
-     * Why this change cannot be made; empty if it can.
+     * Returns why this change cannot be made; empty if it can.
      *
      * @param others the names of all members except {@code member}
      * @param ready the names of the members that serve requests

@@ -58,7 +58,7 @@ class ChecklistTest {
     }
 
     @Test
-    void listsShiftedPortAboveMembers() {
+    void reportsReplacementForBusyPortAboveMemberLines() {
         checklist.onEvent(new ClusterEvent.PortShifted(
                 "etcd1", ClusterEvent.PortUse.CLIENT, 2379, 2389, Optional.of("nginx (process 7)")));
 

@@ -148,7 +148,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void lists127Clusters() throws Exception {
+    void listsManyClusters() throws Exception {
         String record = Files.readString(folder.resolve("cluster.json"));
         for (int i : IntStream.range(1, 127).toArray()) {
             Path other = Files.createDirectories(home.resolve("clusters").resolve("c" + i));

@@ -108,7 +108,7 @@ class ExperimentIT {
     }
 
     @Test
-    void blocksConcurrentExperimentsAndHealsOnTermination() throws Exception {
+    void rejectsSecondExperimentAndRemovesFaultsOnSigterm() throws Exception {
         Process process = CommandProcess.builder(home, "experiment", "partition-leader", "--hold", "10m")
                 .redirectErrorStream(true)
                 .start();
@@ -129,7 +129,7 @@ class ExperimentIT {
     }
 
     @Test
-    void killedMemberBlocksExperimentAndOwnerRestartsItAfterDelay() throws Exception {
+    void experimentRejectsKilledMemberAndOwnerRestartsMemberAfterDelay() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");

@@ -39,7 +39,7 @@ class BenchCommandTest {
         assertThat(runResult.status()).isEqualTo(2);
     }
 
-    /** A remote cluster may be in production use. */
+    /** The benchmark asks before it puts load on a remote cluster, which may be in production use. */
     @Test
     void requiresConfirmationForRemoteCluster() throws Exception {
         Optional<InetAddress> own = NetworkInterface.networkInterfaces()

@@ -134,10 +134,10 @@ class EjectionTest {
         assertThat(service).hasSize(7);
     }
 
-    /** Uses Docker Compose's pattern for valid project names. */
+    /** The regular expression below is Docker Compose's rule for valid project names. */
     @ParameterizedTest
     @CsvSource({"demo", "my.app", "My.App", "my-app", "a_1", "A", "1.2.3-x"})
-    void eachClusterGetsUniqueProjectName(String cluster) {
+    void eachClusterGetsUniqueComposeProjectName(String cluster) {
         String project = (String) compose(ejection(cluster, "a")).get("name");
 
         assertThat(project).startsWith("e3fx-").matches("[a-z0-9][a-z0-9_-]*");

@@ -55,7 +55,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void usesV2ForCommandThatExistsInBothApis(String name, String api) throws IOException {
+    void runsSharedCommandOnV2WhenInvokedAsCtlOrWithApiVariable2(String name, String api) throws IOException {
         try (FakeMember v2 = new FakeMember(
                 (_, out) -> FakeMember.write(
                         out,

@@ -61,7 +61,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void failsOnCorruptCluster() throws Exception {
+    void failsOnCorruptClusterFile() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{");
 
         assertThat(ports(_ -> true)).extracting(MachineFinding::verdict).containsExactly(Verdict.FAIL);

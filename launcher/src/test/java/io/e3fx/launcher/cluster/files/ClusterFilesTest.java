@@ -79,7 +79,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void fallsBackToCopyIfFileIsTruncated() throws Exception {
+    void fallsBackToBackupIfClusterFileIsTruncated() throws Exception {
         files.save(TWO);
         Path state = folder.resolve("cluster.json");
         byte[] whole = Files.readAllBytes(state);
@@ -92,7 +92,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void fallsBackToCopyIfFileIsMissing() throws Exception {
+    void fallsBackToBackupIfClusterFileIsMissing() throws Exception {
         files.save(TWO);
         Files.delete(folder.resolve("cluster.json"));
 
@@ -100,7 +100,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void failsIfBothCopiesAreCorrupt() throws Exception {
+    void failsIfClusterFileAndBackupAreCorrupt() throws Exception {
         files.save(TWO);
         Files.writeString(folder.resolve("cluster.json"), "{\"format\":1");
         Files.writeString(folder.resolve("cluster.json.copy"), "\0\0\0");
@@ -180,7 +180,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void infersPreferredClientPortOfLegacyFileFromPeerPort() throws Exception {
+    void infersPreferredClientPortFromPeerPortInLegacyFile() throws Exception {
         Files.writeString(
                 folder.resolve("cluster.json"),
                 "{\"format\":1,\"members\":[{\"name\":\"a\",\"clientPort\":2389,\"peerPort\":2380},"
@@ -201,7 +201,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void persistsProcessesAndTreatsCorruptTableAsEmpty() throws Exception {
+    void persistsProcessTableAndReadsItAsEmptyIfCorrupt() throws Exception {
         ProcessTable runs = ProcessTable.EMPTY
                 .with("etcd1", run(7, Optional.empty()))
                 .with("etcd2", run(8, Optional.of(new Exit(true, OptionalInt.empty()))))
@@ -228,7 +228,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void inUseErrorIdentifiesOwner() throws IOException {
+    void clusterInUseErrorIdentifiesOwner() throws IOException {
         files.saveOwner(List.of(Endpoint.parse("http://127.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:22379")));
 
         ClusterInUseException inUse = files.inUse();
@@ -241,7 +241,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void reportsInUseBeforeOwnerFileIsWritten() {
+    void reportsClusterInUseBeforeOwnerFileIsWritten() {
         assertThat(files.inUse().endpoints()).isEmpty();
     }
 }

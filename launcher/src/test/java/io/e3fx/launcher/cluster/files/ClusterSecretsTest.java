@@ -84,7 +84,7 @@ class ClusterSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"false, false, 1", "true, false, 2", "false, true, 2"})
-    void writesFormatTwoForTlsOrAuthAndFormatOneWithout(boolean tls, boolean auth, int format) throws Exception {
+    void clusterFileUsesFormatTwoOnlyWithTlsOrAuth(boolean tls, boolean auth, int format) throws Exception {
         ClusterRecord cluster = ClusterRecord.bootstrap(ClusterSpec.defaultPorts())
                 .with(ClusterSettings.NONE.changedBy(ClusterSpec.ANY.withSecurity(new Security(tls, auth))));
         String text = ClusterRecordCodec.render(cluster);

@@ -100,7 +100,7 @@ class OwnershipIT {
         for (String name : List.of("etcd1", "etcd2", "etcd3")) {
             assertThat(link.send(new ClusterCommand.Stop(name))).contains(name + " is stopped");
         }
-        // No member can become ready until a second one is running.
+        // The command must start all members before waiting for any, because no member is ready without a quorum.
         assertThat(link.send(new ClusterCommand.Start(List.of("etcd1", "etcd2", "etcd3")))
                         .orElseThrow())
                 .startsWith(

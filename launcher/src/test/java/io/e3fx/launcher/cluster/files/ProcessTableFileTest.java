@@ -16,7 +16,10 @@ class ProcessTableFileTest {
     @TempDir
     private Path folder;
 
-    /** An owner that has left a member running is still notified when the next owner stops that member. */
+    /**
+     * The first owner is still notified when the next owner stops a member that the first one started. That late event
+     * must not be written to the process table.
+     */
     @Test
     void closedOwnerDoesNotOverwriteNextOwnersTable() {
         ClusterFiles files = new ClusterFiles(folder);

@@ -66,7 +66,7 @@ class PortPlanTest {
     }
 
     @Test
-    void restartChangesOnlyBusyClientPorts() throws Exception {
+    void restartReassignsOnlyBusyClientPorts() throws Exception {
         SequencedMap<String, MemberPorts> stored = defaultPorts();
         stored.put("etcd2", new MemberPorts(22379, 22390));
 
@@ -80,7 +80,7 @@ class PortPlanTest {
     }
 
     @Test
-    void reservesPreferredClientPortAndRestoresItWhenFree() throws Exception {
+    void returnsToPreferredClientPortOnceItIsFreeAndUnowned() throws Exception {
         ClusterRecord created = ClusterRecord.bootstrap(defaultPorts());
         ClusterRecord displaced = restarting(defaultPorts(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);

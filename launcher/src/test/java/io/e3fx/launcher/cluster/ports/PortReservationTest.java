@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PortReservationTest {
 
     @Test
-    void skipsReservedBlockEvenIfPortsAreFree() throws Exception {
+    void skipsReservedPortRangeEvenIfPortsAreFree() throws Exception {
         try (PortReservation first = PortReservation.take(PortReservation.BLOCKS - 1);
                 PortReservation second = PortReservation.take(PortReservation.BLOCKS - 1)) {
             assertThat(second.basePort()).isNotEqualTo(first.basePort());
@@ -17,7 +17,7 @@ class PortReservationTest {
     }
 
     @Test
-    void skipsBlockWithBusyPort() throws Exception {
+    void skipsPortRangeThatContainsBusyPort() throws Exception {
         PortReservation first = PortReservation.take(0);
         try (ServerSocket _ = new ServerSocket(first.basePort() + 11, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             first.close();

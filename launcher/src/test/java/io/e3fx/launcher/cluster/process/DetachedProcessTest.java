@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 class DetachedProcessTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    void keepsPidAndSurvivesSigintAndSighupWithoutSetsid() throws Exception {
+    void shellFallbackKeepsPidAndIgnoresSigintAndSighup() throws Exception {
         List<String> command = new ArrayList<>(DetachedProcess.IGNORING_SIGNALS);
         command.addAll(List.of("sh", "-c", "kill -INT $$; kill -HUP $$; printf '%s %s' $$ \"$0\"", "two words"));
         Process process = new ProcessBuilder(command).start();

@@ -88,7 +88,8 @@ public final class FaultyCluster implements AutoCloseable {
     /** Sends SIGTERM to a member, then restarts it. */
     public void stop(int slot, ConcurrentAction concurrently) throws Exception {
         Process process = member(slot).process();
-        // Process.destroy would also close the standard input, which is a second request to exit.
+        // Use the handle to send only SIGTERM. Process.destroy would also close standard input, which by itself makes
+        // the member exit.
         process.toHandle().destroy();
         assertThat(process.waitFor(TIMEOUT)).as("exits after SIGTERM").isTrue();
         concurrently.run();

@@ -77,7 +77,8 @@ class LargeReadsIT {
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
-        // Remove this flag: it would compact the deleted values near the quota, before the watchers have read them.
+        // Remove this flag, or the member would compact the deleted values as it nears the quota, before the watchers
+        // have read them.
         command.remove("--auto-compaction-near-quota");
         // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
         command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");

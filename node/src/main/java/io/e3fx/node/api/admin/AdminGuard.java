@@ -29,8 +29,8 @@ public final class AdminGuard {
     }
 
     /**
-     * Runs {@code granted} for an authorized caller. Responds with 403 to web pages, and with 401, giving no reason, to
-     * other callers.
+     * Runs {@code granted} if the caller is authorized. A request from a web page gets 403; any other unauthorized
+     * request gets 401 without a reason.
      */
     void require(ServerExchange exchange, Runnable granted) {
         if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {

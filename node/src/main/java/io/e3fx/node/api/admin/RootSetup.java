@@ -120,7 +120,8 @@ final class RootSetup {
                 .user(ROOT)
                 .filter(root -> root.password().isEmpty())
                 .isPresent()) {
-            // A user created without a password cannot get one, and root can be deleted only while auth is disabled.
+            // Recreate root, because a user that was created without a password cannot be given one. Auth must be
+            // disabled before root can be deleted.
             changes.addAll(List.of(new V3AuthChange.Disable(), new V3AuthChange.DeleteUser(ROOT)));
         }
         changes.addAll(List.of(
@@ -136,7 +137,8 @@ final class RootSetup {
         return List.of(
                 new V2AuthChange.PutUser(ROOT, Optional.of(hash), TextList.ABSENT),
                 new V2AuthChange.UpdateUser(ROOT, Optional.empty(), List.of(ROOT), List.of()),
-                // If the guest role is missing, enabling auth creates it with access to all keys.
+                // Recreate the guest role without permissions. Deleting it is not enough, because enabling auth would
+                // create it again with access to all keys.
                 new V2AuthChange.DeleteRole(V2Role.GUEST.name()),
                 new V2AuthChange.CreateRole(V2Role.GUEST.name(), V2Permissions.ABSENT),
                 new V2AuthChange.Enable());

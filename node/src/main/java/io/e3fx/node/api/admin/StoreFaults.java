@@ -24,7 +24,8 @@ record StoreFaults(ServedMember member) {
 
     /**
      * Compacts all history, so that every watch fails when it resumes. An up-to-date watch resumes at the next
-     * revision, so this method first adds two revisions, by creating and deleting a key, and compacts past it.
+     * revision, so that revision must be discarded too. This method therefore first adds two revisions, by creating and
+     * deleting a key.
      */
     CompletableFuture<String> compact() {
         ByteString key = ByteString.of("/_e3fx/compact/" + UUID.randomUUID());

@@ -5,8 +5,9 @@ import java.time.Duration;
 /**
  * Limits on client requests that apply to all APIs.
  *
- * @param bodyBytes the memory for request bodies across all connections, not counting the first 8 KiB of each; further
- *     requests are rejected. Defaults to an eighth of the heap, and at least 16 MiB to fit the largest v2 form
+ * @param bodyBytes the memory for request bodies across all connections, not counting the first 8 KiB of each body.
+ *     Requests that do not fit are rejected. Defaults to an eighth of the heap, but at least 16 MiB so that the largest
+ *     v2 request body fits
  * @param head limits on the request line and headers
  * @param idle how long a connection may be idle between requests or stall while receiving a response; watches may be
  *     idle indefinitely
@@ -33,7 +34,10 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
         return bodyBytes / 4;
     }
 
-    /** Returns a copy with the configured v3 limits. The stream limit can only be lowered. */
+    /**
+     * Returns a copy with the configured v3 limits. {@code maxStreams} takes effect only if it is below the current
+     * limit.
+     */
     public ApiLimits withRpc(int requestBytes, int maxStreams, RpcLimits.Keepalive keepalive) {
         int bytes = requestBytes + ENVELOPE_BYTES;
         RequestBody.Bounds json =

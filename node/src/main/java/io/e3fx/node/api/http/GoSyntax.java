@@ -7,7 +7,7 @@ import java.util.Optional;
  * Confined to one thread.
  */
 public final class GoSyntax {
-    /** Go's nesting limit. */
+    /** The maximum nesting depth that Go's JSON decoder accepts. */
     private static final int MAX_DEPTH = 10_000;
 
     private static final int END = -1;
@@ -225,7 +225,10 @@ public final class GoSyntax {
         return peek() == END ? new SyntaxException("unexpected end of JSON input") : errorInToken(where);
     }
 
-    /** Creates an error for a position inside a token, where Go reports the end of input as a space. */
+    /**
+     * Creates an error for an invalid character inside a token. Like Go, reports the end of input there as a space
+     * character.
+     */
     private SyntaxException errorInToken(String where) {
         int found = peek() == END ? ' ' : peek();
         return new SyntaxException("invalid character " + GoText.quotedCharacter(found) + " " + where);

@@ -30,7 +30,8 @@ public final class LargeResponse implements Callback {
     /**
      * Creates the writer, which sends nothing until {@link #start} is called.
      *
-     * @param pieces an empty piece stops the writing; a piece marked as last also completes the response
+     * @param pieces supplies the response in pieces. Writing stops at an empty piece or at a piece marked as last; only
+     *     the latter completes the response
      */
     public LargeResponse(
             Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
@@ -40,7 +41,7 @@ public final class LargeResponse implements Callback {
         this.whenWritten = whenWritten;
     }
 
-    /** Writes {@code first} and then the pieces. */
+    /** Starts writing the response: {@code first}, followed by the pieces from the constructor's supplier. */
     public void start(ByteBuffer first) {
         sink.write(false, first, this);
     }

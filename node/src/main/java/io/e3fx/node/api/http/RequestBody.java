@@ -142,7 +142,8 @@ public final class RequestBody implements Invocable.Task {
         switch (result) {
             case READ -> {
                 byte[] read = length == body.length ? body : Arrays.copyOf(body, length);
-                // Release the memory before responding, because the client may send its next body immediately.
+                // Return the buffer to the shared memory budget before responding, because the client may send its next
+                // body immediately.
                 releaseBuffer();
                 exchange.attempt(() -> handlers.whole().accept(read));
             }

@@ -19,10 +19,10 @@ public record RequestParameters(List<Parameter> parameters) {
     /**
      * A form parameter.
      *
-     * @param name one character per byte
+     * @param name the name, with each byte mapped to one character
      * @param value empty if there was no {@code =}
      */
-    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent") // An array is safe here, because parameters are never compared.
     public record Parameter(String name, byte[] value) {}
 
     /** The form cannot be parsed. The message matches etcd's. */

@@ -87,19 +87,22 @@ public final class ServerExchange {
         return callback.recorded();
     }
 
-    /** Reads the body and runs the matching handler once it has been received or discarded. */
+    /** Reads the request body. Once the body has been received or discarded, runs the handler for that outcome. */
     public void readBody(RequestBody.Bounds bounds, RequestBody.Handlers handlers) {
         RequestBody.read(this, bounds, resources.bodies(), handlers);
     }
 
-    /** Discards the body and then runs {@code rest}, so that a partially sent request has no effect. */
+    /**
+     * Runs {@code rest} only after the whole body has been received and discarded, so that a partially sent request has
+     * no effect.
+     */
     public void afterBody(Runnable rest) {
         UnreadBody.await(request, () -> attempt(rest), callback::failed);
     }
 
     /**
-     * Runs the matching handler on a server thread when {@code future} completes. If the handler throws, the client
-     * still gets a response.
+     * Runs {@code onResult} or {@code onFailure} on a server thread when {@code future} completes. If that handler
+     * throws, the client still gets a response.
      */
     public <T> void whenDone(CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         var _ = future.whenComplete((result, failure) -> resources
@@ -113,20 +116,23 @@ public final class ServerExchange {
                 })));
     }
 
-    /** See {@link Resources#faultsFor}. */
+    /** Returns the injected faults that may affect this request; see {@link Resources#faultsFor}. */
     public Optional<ClientFaults> faults() {
         return resources.faultsFor(request);
     }
 
-    /** See {@link ClientEndPoint#closeExposed}. */
+    /**
+     * Closes client connections for an injected disconnect fault, and returns how many were closed; see
+     * {@link ClientEndPoint#closeExposed}.
+     */
     public int disconnectClients() {
         return ClientEndPoint.closeExposed(request);
     }
 
     /**
-     * Runs {@code rest} when an injected fault releases the request or the client disconnects.
+     * Runs {@code rest} once an injected fault stops delaying the request, or earlier if the client disconnects.
      *
-     * @param hold completes when the fault releases the request; if empty, {@code rest} runs immediately
+     * @param hold completes when the delay ends; if empty, {@code rest} runs immediately
      */
     public void after(Optional<CompletableFuture<Void>> hold, Runnable rest) {
         if (hold.isEmpty()) {

@@ -39,8 +39,8 @@ public final class StreamingResponse {
     /**
      * Sends the headers and starts streaming.
      *
-     * @param holds called before each piece; while an injected fault stalls the response, returns a future that
-     *     completes when the fault ends
+     * @param holds is called before each piece. If an injected fault is stalling the response, it returns a future that
+     *     completes when the fault ends.
      */
     public void begin(ContentType contentType, Source pieces, Supplier<Optional<CompletableFuture<Void>>> holds) {
         stall = holds;
@@ -74,7 +74,7 @@ public final class StreamingResponse {
         protected Action process() {
             Source pieces = source;
             if (!started || pieces == null) {
-                return Action.IDLE; // The response has not started; begin() will iterate again.
+                return Action.IDLE; // The response has not started; begin() will trigger another call.
             }
             if (finished) {
                 return Action.SUCCEEDED;
@@ -85,7 +85,7 @@ public final class StreamingResponse {
                 return Action.SCHEDULED;
             }
             if (!detectsDisconnect) {
-                detectsDisconnect = true; // Start only after the headers, or a half-closed client gets an error.
+                detectsDisconnect = true; // Detecting before the headers are sent would fail a half-closed client.
                 detectDisconnect();
             }
             hold.ifPresent(earlier -> earlier.cancel(false));

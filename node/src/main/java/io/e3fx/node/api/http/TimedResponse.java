@@ -48,7 +48,7 @@ public final class TimedResponse extends Callback.Nested {
                     response.getStatus(),
                     System.nanoTime() - request.getHeadersNanoTime());
         }
-        // As in v3, reading a missing key is not an error.
+        // Do not record the read of a missing key as an error, because it is not an error in v3 either.
         boolean isMiss = response.getStatus() == 404 && List.of("GET", "HEAD").contains(request.getMethod());
         endRecord(response.getStatus() >= 400 && !isMiss ? "HTTP " + response.getStatus() : "");
         super.succeeded();

@@ -12,12 +12,15 @@ import org.eclipse.jetty.util.thread.Invocable;
 
 /**
  * Drains a request body that is not needed, as with a GET, an ignored content type or a rejected request. As in etcd,
- * this happens before responding. Otherwise the connection could not be reused, and closing it with unread bytes could
- * make the client lose the response. A write also waits for the body, and is not executed if the body is truncated. Not
- * thread-safe; Jetty calls it serially.
+ * the body is drained before the response is sent: a connection with unread bytes cannot be reused, and closing it
+ * could make the client lose the response. A write request is executed only after its body has been drained, and not at
+ * all if the body is truncated. Not thread-safe; Jetty calls it serially.
  */
 public final class UnreadBody implements Invocable.Task {
-    /** The same drain limit as for an oversized form. A client that sends more may lose the response. */
+    /**
+     * The maximum number of bytes to drain, the same as for an oversized form body. A client that sends more may lose
+     * the response.
+     */
     private static final long MAX_BYTES = 64 << 20;
 
     private final Request request;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 public final class Utf8 {
     private Utf8() {}
 
-    /** Returns whether the bytes, given as one character each, are valid UTF-8. */
+    /** Returns whether the bytes are valid UTF-8. Each character of {@code octets} holds one byte. */
     public static boolean isValid(String octets) {
         byte[] bytes = octets.getBytes(ISO_8859_1);
         int at = 0;

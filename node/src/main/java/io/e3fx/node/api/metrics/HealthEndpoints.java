@@ -91,7 +91,7 @@ final class HealthEndpoints {
         });
     }
 
-    /** Runs the check that one of {@link #SINGLE_CHECKS} names. */
+    /** Runs the check for the request's path, which is one of {@link #SINGLE_CHECKS}. */
     void single(ServerExchange exchange) {
         String path = exchange.target().path();
         List<Check> local = localChecks(exchange).stream()

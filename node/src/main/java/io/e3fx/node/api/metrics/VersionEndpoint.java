@@ -5,7 +5,7 @@ import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Consensus;
 
-/** The versions of a member and of its cluster (recorded case version). Thread-safe. */
+/** Serves the versions of the member and of its cluster (recorded case "version"). Thread-safe. */
 final class VersionEndpoint {
     private final Consensus consensus;
 

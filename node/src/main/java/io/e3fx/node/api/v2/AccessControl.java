@@ -64,7 +64,7 @@ final class AccessControl {
         require(exchange, new Requirement.RootRole(), granted);
     }
 
-    /** Like {@link #requireRoot}, but requires a v3 root user while only v3 has auth enabled. */
+    /** Like {@link #requireRoot}, but if auth is enabled for v3 and not for v2, requires a v3 root user instead. */
     void requireClusterRoot(ServerExchange exchange, Runnable granted) {
         State state = consensus.applied().state();
         if (EtcdApi.V2.isUnprotected(state)) {
@@ -75,8 +75,8 @@ final class AccessControl {
     }
 
     /**
-     * Like {@link #requireClusterRoot}, but the caller must send a name and password. Every caller is denied while
-     * neither API has auth enabled.
+     * Like {@link #requireClusterRoot}, but the caller must send a name and password. If auth is disabled for both v2
+     * and v3, every caller is denied.
      */
     void requireRootUser(ServerExchange exchange, Runnable granted) {
         State state = consensus.applied().state();

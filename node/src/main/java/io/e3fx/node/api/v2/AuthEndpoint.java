@@ -48,7 +48,11 @@ final class AuthEndpoint {
         }
     }
 
-    /** {@code rest} is the path after the collection's prefix; it is empty or starts with a slash. */
+    /**
+     * Routes a request for users or roles.
+     *
+     * @param rest the path after the collection's prefix; it is empty or starts with a slash
+     */
     private void handle(ServerExchange exchange, AuthCollection collection, String rest) {
         String name = rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
         if (name.isEmpty()) {

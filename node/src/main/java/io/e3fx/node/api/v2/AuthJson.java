@@ -69,7 +69,7 @@ final class AuthJson {
         };
     }
 
-    /** Uses {@code Stream.concat}, which stays lazy, whereas {@code flatMap} would buffer each inner stream. */
+    /** Concatenates the pieces lazily. Avoids {@code flatMap}, which would buffer each inner stream. */
     private static Stream<Piece> concat(Piece first, Stream<Piece> middle, Piece last) {
         return Stream.concat(Stream.of(first), Stream.concat(middle, Stream.of(last)));
     }

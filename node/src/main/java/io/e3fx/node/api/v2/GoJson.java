@@ -141,7 +141,10 @@ final class GoJson {
                 .findFirst();
     }
 
-    /** Compares ignoring case. The Kelvin sign and the long s also match the ASCII letters that they fold to. */
+    /**
+     * Compares field names ignoring case. As in Go, the Kelvin sign (U+212A) also matches k, and the long s (U+017F)
+     * matches s.
+     */
     static boolean isSame(String name, String known) {
         if (name.length() != known.length()) {
             return false;

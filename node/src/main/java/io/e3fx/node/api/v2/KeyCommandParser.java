@@ -9,7 +9,10 @@ import io.e3fx.node.v2.V2Condition;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Converts a write request into a command (recorded case create-ignores-compare and the "compare" group). */
+/**
+ * Converts a v2 write request into a command. The rules follow etcd's behaviour in the recorded case
+ * create-ignores-compare and the recorded cases of the "compare" group.
+ */
 final class KeyCommandParser {
     private KeyCommandParser() {}
 

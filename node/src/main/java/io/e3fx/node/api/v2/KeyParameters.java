@@ -76,7 +76,7 @@ final class KeyParameters {
         }
     }
 
-    /** The condition on the key, if there is one. */
+    /** Returns the condition given by {@code prevValue} and {@code prevIndex}, if either is set. */
     Optional<V2Condition> condition() {
         return prevIndex == 0 && prevValue.isEmpty()
                 ? Optional.empty()

@@ -57,7 +57,10 @@ final class PeerUrlsBody {
         return texts.stream().map(MemberUrl::new).toList();
     }
 
-    /** Returns Go's parse error for a URL with a colon but no scheme. This error precedes all other URL errors. */
+    /**
+     * Returns Go's parse error for a URL with a colon but no scheme. This error takes precedence over all other URL
+     * errors.
+     */
     private static Optional<String> unparsable(String text) {
         if (!WITHOUT_SCHEME.matcher(text).matches()) {
             return Optional.empty();

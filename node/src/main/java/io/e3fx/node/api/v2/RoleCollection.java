@@ -7,7 +7,7 @@ import io.e3fx.node.v2.V2AuthChange;
 import io.e3fx.node.v2.V2Role;
 import java.util.Optional;
 
-/** {@code /v2/auth/roles} (recorded case auth-roles). Thread-safe. */
+/** Handles {@code /v2/auth/roles} (recorded case auth-roles). Thread-safe. */
 final class RoleCollection implements AuthCollection {
     private final EndpointContext context;
     private final AuthChanges changes;

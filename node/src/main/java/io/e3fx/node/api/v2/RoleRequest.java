@@ -46,7 +46,10 @@ record RoleRequest(
         private final PermissionsDraft revoke = new PermissionsDraft();
     }
 
-    /** Reads {@code {"kv":{"read":[...],"write":[...]}}}, merging repeated occurrences. */
+    /**
+     * Reads {@code {"kv":{"read":[...],"write":[...]}}}. If the JSON field occurs more than once, its objects are
+     * merged.
+     */
     private static final class PermissionsDraft implements GoJson.Field {
         private final GoJson.Field object = GoJson.object(Map.of(
                 "kv",

@@ -127,7 +127,8 @@ public final class V2Api implements Api {
 
     /**
      * Runs {@code granted} if auth is enabled and the request has the name and password of a user with the root role;
-     * otherwise responds with 401. Checks v2 users, or v3 users while only v3 has auth enabled.
+     * otherwise responds with 401. The user must be a v2 user, unless auth is enabled only for v3; then it must be a v3
+     * user.
      */
     public void requireRootUser(ServerExchange exchange, Runnable granted) {
         access.requireRootUser(exchange, granted);

@@ -4,7 +4,9 @@ import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.machine.Applied;
 
-/** The v2 response headers that identify the cluster and the state, spelled as in etcd. */
+/**
+ * Adds the v2 response headers for the cluster ID, the indexes and the Raft term. Their names are spelled as in etcd.
+ */
 final class V2Headers {
     private static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
     private static final String ETCD_INDEX = "X-Etcd-Index";
@@ -28,7 +30,7 @@ final class V2Headers {
         exchange.addHeader(RAFT_TERM, applied.raftTerm());
     }
 
-    /** Adds the etcd index, the only state header of an error response. */
+    /** Adds the etcd index. Error responses carry this header, but not the Raft index or term. */
     static void addEtcdIndex(ServerExchange exchange, long etcdIndex) {
         exchange.addHeader(ETCD_INDEX, etcdIndex);
     }

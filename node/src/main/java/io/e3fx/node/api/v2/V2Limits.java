@@ -20,8 +20,9 @@ public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chu
     /**
      * Limits for bcrypt, which takes about 50 ms of CPU time per hash.
      *
-     * @param threads half of the CPUs, so that a flood of wrong passwords leaves the rest for other requests
-     * @param waiting the queue capacity; further requests would wait for seconds, so they get 503 immediately
+     * @param threads the number of hashing threads: half of the CPUs, so that a flood of wrong passwords leaves the
+     *     other half for other requests
+     * @param waiting the queue capacity; requests beyond it get status 503 immediately instead of waiting for seconds
      * @param verified the number of users in the LRU cache of verified passwords
      */
     public record Passwords(int threads, int waiting, int verified) {

@@ -27,8 +27,8 @@ final class VerifiedPasswords {
     private final Map<String, byte[]> tags;
 
     /**
-     * The auth state for which the tags are valid. Compared by identity, since every change creates a new object.
-     * Guarded by this.
+     * The auth state for which the cached HMACs are valid. Compared by identity, since every change creates a new
+     * object. Guarded by this.
      */
     private Auth auth = Auth.UNTOUCHED;
 
@@ -59,7 +59,7 @@ final class VerifiedPasswords {
         }
     }
 
-    /** Returns whether the tag is cached. Clears the cache first if the auth state has changed. */
+    /** Returns whether the password's HMAC is cached. Clears the cache first if the auth state has changed. */
     @SuppressWarnings("ReferenceEquality")
     synchronized boolean contains(Auth current, V2User user, byte[] tag) {
         if (auth != current) {
@@ -70,7 +70,7 @@ final class VerifiedPasswords {
         return known != null && MessageDigest.isEqual(known, tag);
     }
 
-    /** Caches the tag, unless the auth state has changed since the check began. */
+    /** Caches the HMAC of a verified password, unless the auth state has changed since the verification began. */
     @SuppressWarnings("ReferenceEquality")
     synchronized void add(Auth checkedAuth, V2User user, byte[] tag) {
         if (auth == checkedAuth) {

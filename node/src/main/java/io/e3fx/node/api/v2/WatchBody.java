@@ -27,7 +27,10 @@ interface WatchBody extends StreamingResponse.Source {
         }
     }
 
-    /** Sends one event, then stays open and idle indefinitely. */
+    /**
+     * Sends one event from the history, then stays open without sending more. etcd does the same for a streaming watch
+     * that finds a past event.
+     */
     record OnlyEvent(Iterator<V2Event> event) implements WatchBody {
         OnlyEvent(V2Event event) {
             this(List.of(event).iterator());
@@ -40,7 +43,7 @@ interface WatchBody extends StreamingResponse.Source {
 
         @Override
         public void close() {
-            // No watcher was registered.
+            // There is nothing to close, because no watcher was registered.
         }
     }
 

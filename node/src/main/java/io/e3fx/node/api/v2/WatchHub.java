@@ -108,8 +108,8 @@ public final class WatchHub implements StateListener {
         List<V2Watcher> finished = new ArrayList<>();
         tree.forEachAffected(change, watcher -> {
             if (watcher.wantsFrom(event.etcdIndex())) {
-                // A watcher is not woken until the whole log entry has been dispatched. So the normal queue limit
-                // applies only to its first event from the entry, and the higher burst limit to the rest.
+                // A watcher cannot drain its queue until the whole log entry has been dispatched. So only the entry's
+                // first event is checked against the normal queue limit; later events get the higher burst limit.
                 boolean isFirst = notified.add(watcher);
                 int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
                 if (watcher.offer(event, capacity)) {

@@ -24,7 +24,10 @@ final class WatchStarter {
         this.metrics = metrics;
     }
 
-    /** Starts a watch. {@code applied} supplies the Raft headers; the etcd index comes from the hub. */
+    /**
+     * Starts a watch. The response's Raft headers come from {@code applied}, and its etcd index comes from the
+     * {@code WatchHub}.
+     */
     void start(ServerExchange exchange, KeyPath key, KeyParameters parameters, Applied applied) {
         metrics.watchRequested();
         WatchScope.Depth depth = parameters.isRecursive() ? WatchScope.Depth.RECURSIVE : WatchScope.Depth.NODE;
@@ -45,7 +48,8 @@ final class WatchStarter {
                         () -> exchange.respond(
                                 200, ContentType.JSON, KeyJson.event(event).toBuffer()));
             }
-            // As in etcd, the stream receives no further events (recorded case watch-stream-past).
+            // As in etcd, a streaming watch that finds an event in the history receives only that event (recorded case
+            // watch-stream-past).
             case WatchRegistration.Found(var event, long etcdIndex) -> {
                 V2Headers.addState(exchange, etcdIndex, applied);
                 response.begin(ContentType.JSON, new WatchBody.OnlyEvent(event), stall);

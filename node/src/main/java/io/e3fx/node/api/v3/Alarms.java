@@ -47,8 +47,8 @@ final class Alarms {
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
         } else {
-            // As in etcd, permission is checked here rather than at apply time, so that existing log entries replay
-            // with the same result.
+            // As in etcd, check the permission before proposing. A check at apply time could change the result of
+            // replaying existing log entries.
             context.readAsClusterRoot(
                     call,
                     ServiceContext.Consistency.LINEARIZABLE,

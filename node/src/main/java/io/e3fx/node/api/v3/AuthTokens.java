@@ -31,7 +31,7 @@ final class AuthTokens {
         }
     };
 
-    /** All logins up to this Raft index have been added. */
+    /** The Raft index up to which all logins have been added. */
     private volatile long raftIndex;
 
     /** Formats a token for the client by appending its Raft index. */
@@ -55,7 +55,7 @@ final class AuthTokens {
         try {
             return dot >= 0 && Long.parseLong(text, dot + 1, text.length(), 10) > raftIndex;
         } catch (NumberFormatException e) {
-            return false; // not a simple token
+            return false; // Not a simple token, which ends in a Raft index.
         }
     }
 

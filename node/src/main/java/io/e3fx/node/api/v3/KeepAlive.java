@@ -20,7 +20,7 @@ import java.util.Deque;
  * Responses are sent in request order.
  */
 final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
-    /** Beyond this many pending renewals, HTTP/2 flow control holds back further requests. */
+    /** The maximum number of pending renewals. At this limit, HTTP/2 flow control holds back further requests. */
     static final int MAX_PENDING = 256;
 
     private final ServiceContext context;

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Finds the readers whose range contains a key without scanning all readers. Each range is indexed by the common prefix
- * of its keys, and a key is looked up once per prefix length in use. Not thread-safe.
+ * Finds the watchers whose range contains a key, without scanning all watchers. Each range is indexed by the common
+ * prefix of its keys. A search does one lookup for each prefix length in the index. Not thread-safe.
  *
- * @param <T> the reader type
+ * @param <T> the watcher type
  */
 final class KeyIndex<T> {
-    /** Longer prefixes are truncated, to bound the cost of long keys. */
+    /** The maximum length of an indexed prefix. Longer ones are truncated, to limit the number of lookups per key. */
     private static final int MAX_PREFIX_BYTES = 128;
 
     private final Map<ByteString, Map<T, KeyRange>> byPrefix = new HashMap<>();
@@ -23,7 +23,7 @@ final class KeyIndex<T> {
 
     private int size;
 
-    /** Adds a reader, which must not be present yet. */
+    /** Adds a watcher, which must not be present yet. */
     void add(KeyRange keys, T reader) {
         size++;
         ByteString prefix = prefix(keys);
@@ -34,7 +34,7 @@ final class KeyIndex<T> {
                 .put(reader, keys);
     }
 
-    /** Removes a reader if it is present. */
+    /** Removes a watcher if it is present. */
     void remove(KeyRange keys, T reader) {
         byPrefix.computeIfPresent(prefix(keys), (prefix, readers) -> {
             size -= readers.remove(reader) == null ? 0 : 1;
@@ -50,7 +50,7 @@ final class KeyIndex<T> {
         return size;
     }
 
-    /** Visits each reader whose range contains {@code key}. */
+    /** Visits each watcher whose range contains {@code key}. */
     void forEach(ByteString key, Consumer<? super T> consumer) {
         int longest = Math.min(key.length(), MAX_PREFIX_BYTES);
         for (int length = 0; length <= longest; length++) {
@@ -64,7 +64,7 @@ final class KeyIndex<T> {
         }
     }
 
-    /** Visits all readers. */
+    /** Visits all watchers. */
     void forEach(Consumer<? super T> consumer) {
         byPrefix.values().forEach(readers -> readers.keySet().forEach(consumer));
     }

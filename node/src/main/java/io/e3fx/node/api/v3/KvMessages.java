@@ -161,7 +161,10 @@ final class KvMessages {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }
 
-    /** A {@link RangeResponse}; lazy if it has many key-value pairs. */
+    /**
+     * Converts a result to a {@link RangeResponse}. If it has many key-value pairs, they are converted lazily, while
+     * the response is sent.
+     */
     static Message range(V3Response.Range response, ResponseHeader header) {
         RangeResponse.Builder message = RangeResponse.newBuilder()
                 .setHeader(header)
@@ -179,7 +182,10 @@ final class KvMessages {
         return message.build();
     }
 
-    /** A {@link DeleteRangeResponse}; lazy if it has many key-value pairs. */
+    /**
+     * Converts a result to a {@link DeleteRangeResponse}. If it has many key-value pairs, they are converted lazily,
+     * while the response is sent.
+     */
     static Message deleteRange(V3Response.DeleteRange response, ResponseHeader header) {
         DeleteRangeResponse.Builder message =
                 DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(response.deleted());
@@ -189,7 +195,10 @@ final class KvMessages {
                 : message.addAllPrevKvs(kvs).build();
     }
 
-    /** A {@link TxnResponse}; lazy if its operations together have many key-value pairs. */
+    /**
+     * Converts a result to a {@link TxnResponse}. If its operations together have many key-value pairs, they are
+     * converted lazily, while the response is sent.
+     */
     static Message txn(V3Response.Txn response, ResponseHeader header) {
         TxnResponse.Builder message = TxnResponse.newBuilder().setHeader(header).setSucceeded(response.succeeded());
         List<V3Response> parts = response.responses();

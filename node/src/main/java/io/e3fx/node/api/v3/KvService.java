@@ -136,7 +136,7 @@ final class KvService {
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (!KvMessages.isComplete(message)) {
-            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // As in recorded case txn-empty-op.
+            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // As etcd does (recorded case txn-empty-op).
             return;
         }
         V3Request.Txn request = KvMessages.txn(message);

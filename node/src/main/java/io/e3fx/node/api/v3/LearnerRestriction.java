@@ -27,7 +27,7 @@ record LearnerRestriction(ServedMember member) {
             stream.receivedAll();
             return stream;
         });
-        // A restricted streaming method is rejected at once, without waiting for its first request.
+        // A streaming method that learners do not serve is rejected at once, without waiting for its first request.
         boolean dependsOnRequest = method.isUnary() || isSupported(method.emptyRequest());
         return method.openedBy(call -> {
             if (!member.isLearner()) {

@@ -59,7 +59,7 @@ record LockQueue(ByteString name) {
         return keys(store).stream().min(BY_AGE);
     }
 
-    /** Returns the predecessor of the key with this create revision. */
+    /** Returns the key that is queued directly ahead of the key with this create revision. */
     Optional<KeyValue> before(V3Store store, long createRevision) {
         return keys(store).stream()
                 .filter(other -> other.createRevision() < createRevision)
@@ -80,7 +80,7 @@ record LockQueue(ByteString name) {
 
     /** Returns the key range of the queue. */
     KeyRange keys() {
-        // '0' is the character after '/'.
+        // The range of the prefix "NAME/" ends at "NAME0", because '0' is the character after '/'.
         return KvMessages.keys(below(""), name.concat(ByteString.copyFromUtf8("0")));
     }
 

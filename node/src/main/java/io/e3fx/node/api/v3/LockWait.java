@@ -17,8 +17,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that waits, without holding a thread, until its key is first in the queue. As in etcd, waiting does not renew
- * the lease, and the call fails if the lease expires. The key is deleted if the client disconnects while waiting.
+ * A Lock or Campaign call that waits, without holding a thread, until its key is first in the queue. As in etcd,
+ * waiting does not renew the lease, and the call fails if the lease expires. The key is deleted if the client
+ * disconnects while waiting.
  *
  * @param <M> the response type
  */
@@ -45,16 +46,16 @@ final class LockWait<M> implements ResponseStream<M> {
     record Waiting(LockSteps steps, StoreFeed feed) {}
 
     /**
-     * An entry in the queue.
+     * A caller's entry in the lock's queue.
      *
-     * @param joined the response header of the transaction that put the key
+     * @param joined the response header of the transaction that put the caller's key
      */
     record Place(long lease, io.e3fx.node.v3.ByteString key, long createRevision, ResponseHeader joined) {}
 
     /**
-     * Creates the wait; {@link #join} enters the queue.
+     * Creates a call that starts waiting when {@link #join} is called.
      *
-     * @param response builds the response from the current header once the key is first
+     * @param response builds the response from the current header once the caller's key is first in the lock's queue
      */
     LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> response) {
         this.waiting = waiting;
@@ -64,9 +65,9 @@ final class LockWait<M> implements ResponseStream<M> {
     }
 
     /**
-     * Enters the queue by putting the key.
+     * Joins the lock's queue by putting a key for this caller.
      *
-     * @param lease 0 to grant a new lease for this call
+     * @param lease the key's lease; 0 to grant a new lease for this call
      */
     LockWait<M> join(long lease, ByteString value) {
         waiting.feed().join(call);
@@ -147,7 +148,9 @@ final class LockWait<M> implements ResponseStream<M> {
         }
     }
 
-    /** Deletes the key. If that fails, the key is still deleted when its lease expires. */
+    /**
+     * Leaves the queue by deleting the caller's key. If the delete fails, the key disappears when its lease expires.
+     */
     private void leave() {
         Place mine = place;
         if (mine != null) {

@@ -41,7 +41,10 @@ final class PasswordHashing {
     private static final CallStatus VERIFY_ONLY =
             new CallStatus(StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key");
 
-    /** Matches no password: the last character of a real hash has its two low bits clear. */
+    /**
+     * Replaces an invalid hash that a client supplies. It matches no password, because no real bcrypt hash ends in a
+     * slash: the two low bits of the last character are always clear.
+     */
     private static final V3PasswordHash UNMATCHABLE = new V3PasswordHash("$2b$04$" + ".".repeat(52) + "/");
 
     private final ServiceContext context;
@@ -71,9 +74,9 @@ final class PasswordHashing {
     }
 
     /**
-     * Lets a v3 client authenticate as a v2 root user. The token is the user's Basic credentials, which a v2 client
-     * would send with each request, so any member can verify it without a log entry. All other users get the error that
-     * makes clients continue without a token.
+     * Lets a v3 client authenticate as a v2 root user. The token holds the user's Basic credentials, so any member can
+     * verify it without a log entry. A v2 client sends the same credentials with each request. All other users get
+     * "authentication is not enabled", which makes clients continue without a token.
      */
     private void loginV2Root(AuthenticateRequest request, Applied applied, Responder<AuthenticateResponse> responder) {
         byte[] pair = (request.getName() + ":" + request.getPassword()).getBytes(UTF_8);
@@ -186,8 +189,8 @@ final class PasswordHashing {
     }
 
     /**
-     * Decodes a client's hash; empty unless it is padded base64, in which Go ignores line breaks. etcd also accepts
-     * content that is not a bcrypt hash, and then rejects every login.
+     * Decodes a password hash that a client supplies. Returns empty unless it is padded base64; line breaks are
+     * ignored, as in Go. As in etcd, content that is not a bcrypt hash is accepted, but matches no password.
      */
     private static Optional<V3PasswordHash> decode(String hashedPassword) {
         String base64 = hashedPassword.replaceAll("[\r\n]", "");

@@ -37,7 +37,10 @@ final class ReadyWatchers {
         }
     }
 
-    /** Called by the stream before it polls the queue, so that the next wake-up is delivered. */
+    /**
+     * Clears the pending wake-up, so that the next wake-up is delivered. The stream calls this before it polls the
+     * queue.
+     */
     void awake() {
         isWoken.set(false);
     }

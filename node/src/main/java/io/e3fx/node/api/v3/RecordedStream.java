@@ -83,8 +83,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     private void observe(Message response) {
         switch (response) {
             case WatchResponse watch when watch.getCreated() && watch.getCanceled() -> recorded.flush("WatchRejected");
-            // The keys recorded last belong to this watch, because a watch stream accepts no further request until it
-            // has responded to a create request.
+            // The most recently recorded keys are those of this watch's create request, because a watch stream accepts
+            // no further request until it has responded to a create request.
             case WatchResponse watch when watch.getCreated() -> recorded.watchOpened(watch.getWatchId());
             case WatchResponse watch
             when watch.getCanceled() -> {

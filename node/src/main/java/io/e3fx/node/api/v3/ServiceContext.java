@@ -108,7 +108,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             BiFunction<? super R, Committed<?>, ? extends M> toMessage) {
         whenReady(responder, () -> stateForToken(call), applied -> {
             Optional<Caller> caller = callers.caller(call, applied.state().v3Auth());
-            // Keep requests that are certain to be rejected out of the log.
+            // Check the caller before proposing, to keep requests that are certain to be rejected out of the Raft log.
             rejection(caller, new RequiredPermission.AnyUser(), applied.state())
                     .ifPresentOrElse(
                             reason -> responder.reject(Statuses.of(reason)),
@@ -116,7 +116,9 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         });
     }
 
-    /** Proposes a command for a caller that is already identified or is anonymous. */
+    /**
+     * Proposes a command for the given caller, who may be anonymous, and responds once the command has been applied.
+     */
     <R extends V3Response, M> void propose(
             Caller caller,
             Proposal<R> proposal,
@@ -146,8 +148,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     }
 
     /**
-     * Passes this member's state to {@code reader} once it meets the consistency level, if the caller has the required
-     * permission.
+     * Waits until this member's state meets the consistency level, checks the caller's permission, and then passes the
+     * state to {@code reader}.
      */
     void read(
             Call call,
@@ -177,8 +179,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     }
 
     /**
-     * Runs {@code granted} if the caller is allowed. If auth is enabled for v2 but not for v3, the caller must be a v2
-     * root user; otherwise there is no check.
+     * Requires a v2 root user if auth is enabled for v2 but not for v3. Runs {@code granted} if this check passes or
+     * does not apply.
      */
     void checkV2Root(Call call, State state, Responder<?> responder, Runnable granted) {
         if (!EtcdApi.V3.isUnprotected(state)) {

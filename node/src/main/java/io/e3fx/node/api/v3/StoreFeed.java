@@ -28,7 +28,7 @@ public final class StoreFeed implements StateListener {
     private final EventReader reader = new EventReader();
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
 
-    /** Guarded by itself. */
+    /** The watchers by key range. Guarded by {@code synchronized (watchers)}. */
     private final KeyIndex<Watcher> watchers = new KeyIndex<>();
 
     /** Written only by the apply thread. */
@@ -43,7 +43,10 @@ public final class StoreFeed implements StateListener {
         this.store = new Readiness(timeout);
     }
 
-    /** Returns the readiness of the v3 store, which exists once the cluster uses {@link DataFormat#TWO} or later. */
+    /**
+     * Returns the tracker of whether the v3 store is available. The store is available once the cluster uses
+     * {@link DataFormat#TWO} or later.
+     */
     Readiness store() {
         return store;
     }
@@ -111,7 +114,10 @@ public final class StoreFeed implements StateListener {
         });
     }
 
-    /** Notifies all watchers, because the individual changes may already be compacted. */
+    /**
+     * Notifies all watchers when the whole state is replaced, as by a snapshot. It is unknown which keys have changed,
+     * because those revisions may already be compacted.
+     */
     @Override
     public void replaced(Applied applied) {
         advance(applied, woken -> {

@@ -15,7 +15,10 @@ final class WatchFragmenter {
     private final Iterator<Event> events;
     private @Nullable Event next;
 
-    /** {@code base} has all fields but the events. */
+    /**
+     * Creates a fragmenter. Each fragment is a copy of {@code base}, which has no events, with some of {@code events}
+     * added.
+     */
     WatchFragmenter(WatchResponse base, List<Event> events) {
         this.base = base;
         this.events = events.iterator();

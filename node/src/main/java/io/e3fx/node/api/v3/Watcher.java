@@ -23,7 +23,7 @@ final class Watcher {
     private final KeyRange keys;
     private final WatchCreateRequest request;
 
-    /** The first revision since the last read that may have changed the watched keys. */
+    /** The oldest unread revision that may have changed the watched keys, or {@code NOTHING} if there is none. */
     private final AtomicLong unread = new AtomicLong(NOTHING);
 
     /** The next revision to read; earlier ones were already read or not requested. */
@@ -138,7 +138,8 @@ final class Watcher {
      * @param store supplies the latest state
      */
     Update read(long announced, Supplier<Keyspace> store) {
-        // Reset unread before getting the state. A change that is too new for that state then sets unread again.
+        // Reset 'unread' before fetching the keyspace, so that no change is missed: a change made after the fetch sets
+        // 'unread' again.
         long from = Math.max(next, unread.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {

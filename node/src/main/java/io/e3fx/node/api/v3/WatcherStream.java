@@ -84,8 +84,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private OptionalLong progressRequestedAt = OptionalLong.empty();
 
     /**
-     * While a progress request is pending, the number of watchers to serve before the next check of whether all
-     * watchers have caught up.
+     * The number of watchers to serve before checking again whether all have caught up. Used only while a progress
+     * request is pending.
      */
     private int watchersUntilCheck;
 
@@ -286,7 +286,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     /** Returns the revision up to which all watchers have sent their events. */
     private long seenByAll() {
-        // Read the feed's revision first, so that the watchers read below already know of all changes up to it.
+        // Read the feed's revision before the watchers' revisions. This order ensures that every watcher has been
+        // notified of all changes up to the feed's revision.
         long announced = feed.revision();
         return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
     }

@@ -8,8 +8,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Rewrites append requests so that Ratis 3.3.0 uses the last configuration in its log, as Raft requires (dissertation,
- * section 4.1). Ratis discards all configurations from a request's first index onward, even if the log already contains
- * the entries. When entries replace conflicting ones, it discards the new configurations too.
+ * section 4.1). This works around two bugs. First, Ratis discards all configurations from a request's first index
+ * onward, even if the log already contains the entries. Second, when a request replaces conflicting entries, Ratis also
+ * discards the configurations in that request.
  */
 final class ConfigurationEntries {
 
@@ -60,8 +61,8 @@ final class ConfigurationEntries {
     }
 
     /**
-     * Returns a copy of the request that has only the first entry and does not commit it. That entry is sent again with
-     * the others, and Ratis would reject it if it were already committed.
+     * Returns a copy of the request that has only the first entry and does not commit it. The caller then resends that
+     * entry with the rest of the request, and Ratis would reject an entry that is already committed.
      */
     static AppendEntriesRequestProto firstOf(AppendEntriesRequestProto request) {
         LogEntryProto first = request.getEntries(0);

@@ -83,8 +83,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Checks that there is no gap between the newest snapshot and the log. Ratis would start despite the gap, even from
-     * the initial state, and never apply another entry.
+     * Checks that there is no gap between the newest snapshot and the log. Ratis itself would start despite a gap, even
+     * with no snapshot at all, and then never apply another entry.
      *
      * @param snapshots the snapshot directory, for the error message
      * @param snapshotIndex the newest snapshot's index, or {@link RaftLog#INVALID_LOG_INDEX} if there is none
@@ -103,7 +103,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * The index of the last entry that can be read without a gap after the snapshot. File names are not trusted.
+     * Returns the index of the last entry that can be read without a gap after the snapshot. Counts the entries in each
+     * segment instead of trusting the index in its file name.
      *
      * @return lower than {@code snapshotIndex} if the log ends before the snapshot; {@link RaftLog#INVALID_LOG_INDEX}
      *     if there are no segments to read
@@ -128,7 +129,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
 
     /**
      * Deletes a log that ends before the snapshot, and returns whether it did. A crash just after installing a leader's
-     * snapshot leaves such a log. Ratis would append to its open segment and then reject the gap in indexes.
+     * snapshot leaves such a log. If the log were kept, Ratis would append to its open segment and then reject the gap
+     * in indexes.
      */
     boolean deleteIfSuperseded(long snapshotIndex) throws IOException {
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {
@@ -198,7 +200,10 @@ public record LogFiles(Path folder, List<LogFile> all) {
         return OptionalLong.empty();
     }
 
-    /** Returns the index of the last entry, or empty if the open segment is corrupt, which Ratis reports. */
+    /**
+     * Returns the index of the last entry, or empty if the open segment is corrupt. Reporting the corruption is left to
+     * Ratis.
+     */
     private OptionalLong lastIndex() throws IOException {
         LogFile last = all.getLast();
         if (!last.isOpen()) {

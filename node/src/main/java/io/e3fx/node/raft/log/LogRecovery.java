@@ -48,8 +48,8 @@ public final class LogRecovery {
         files.checkStart(storage.snapshots(), snapshotIndex);
         long lastIndex = files.lastReadableIndex(snapshotIndex);
         if (appliedIndex.isEmpty()) {
-            // Earlier releases did not record the applied index, so look for a blank open segment instead. A crash can
-            // explain a blank segment only if the segment begins after the snapshot.
+            // Earlier releases did not record the applied index, so treat a blank open segment as the sign of lost
+            // entries. Ignore a segment that begins after the snapshot, because a crash can leave such a segment blank.
             Optional<LogFiles.LogFile> open = files.open().filter(file -> file.firstIndex() <= snapshotIndex);
             return open.isPresent() && RaftLogTail.isBlank(open.get().path())
                     ? Optional.of(open.get().path() + " is empty")

@@ -16,11 +16,12 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /**
  * Repairs a torn write at the end of the open log segment after a power failure.
  *
- * <p>Ratis preallocates segments with zeros. It treats a partially written last record as corruption, so the member
- * could never start again. Such a record was never synced or acknowledged, and can be truncated. A record counts as
- * torn in two cases: its checksum and everything after it are zeros; or, because disks reorder writes, it contains an
- * all-zero sector (which is how etcd detects a torn write) and no valid record follows. Anything else is corruption,
- * which {@link #corruption} locates.
+ * <p>Ratis treats a partially written last record as corruption, so without this repair the member could never start
+ * again. Such a record was never synced or acknowledged, and can be truncated.
+ *
+ * <p>Ratis preallocates segments with zeros, so a record is torn if its checksum and everything after it are zeros.
+ * Because disks reorder writes, a record is also torn if it contains an all-zero sector and no valid record follows;
+ * etcd looks for such sectors too. Any other invalid record is corruption, which {@link #corruption} locates.
  */
 final class RaftLogTail {
     /** The segment header, which Ratis syncs before it writes the first record. */
@@ -49,8 +50,8 @@ final class RaftLogTail {
     }
 
     /**
-     * Truncates a torn last record in the open segment and syncs the file. Ratis assumes that everything it reads is
-     * durable, including data that a killed process wrote but did not sync.
+     * Truncates a torn last record in the open segment and syncs the file. The sync is needed because Ratis assumes
+     * that everything it reads is durable, including data that a killed process wrote but did not sync.
      *
      * @param folder the log directory; need not exist
      * @return the location of the truncation, or empty if none was needed

@@ -58,8 +58,9 @@ public final class SerialFollower extends ForwardingServer {
     private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open = new ConcurrentHashMap<>();
 
     /**
-     * The latest append. Once it has failed, it does not affect appends that arrive later: either the log has failed,
-     * which stops the member, or the leader retries. Written under the lock.
+     * The latest append, which the next response waits for. An append that has already failed does not fail later ones.
+     * That is safe because a log failure stops the member, and the leader retries after any other failure. Written
+     * under the lock.
      */
     private volatile CompletableFuture<AppendEntriesReplyProto> newest =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
@@ -98,10 +99,12 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Waits until the log and this member's own vote are durable, before the member campaigns. While a truncation is
-     * pending the flush index is too high, so a new leader would count its unsynced entries toward the quorum. The wait
-     * is aborted if the member stops being a candidate, because the thread that ends the candidacy holds the lock until
-     * this call returns.
+     * Waits until the log and this member's own vote are durable, before the member campaigns. While a log truncation
+     * is pending, Ratis's flush index is too high. A member elected in that state would count its unsynced entries
+     * toward the quorum.
+     *
+     * <p>The wait is aborted if the member stops being a candidate, because the thread that ends the candidacy holds a
+     * lock while it waits for this call to return.
      *
      * @throws IOException if this member must not request votes
      */
@@ -176,8 +179,8 @@ public final class SerialFollower extends ForwardingServer {
             return super.appendEntriesAsync(rest);
         }
         CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
-        // If there is only one entry, the second request must not commit it either. That request adds nothing to the
-        // log, so Ratis would commit without waiting for the truncation.
+        // A single entry is resent through firstOf, which does not commit it. The second request adds nothing to the
+        // log in that case, so Ratis would commit the entry without waiting for the truncation.
         AppendEntriesRequestProto again = rest.getEntriesCount() == 1 ? ConfigurationEntries.firstOf(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
@@ -215,9 +218,10 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Makes a rejection ask only for entries after the follower's commit index. This is safe because the leader has all
-     * committed entries (Raft paper, section 5.4). If the log starts after a snapshot, Ratis would ask for an earlier
-     * entry. The leader would then backtrack forever and never learn of the snapshot.
+     * Adjusts the next index of a rejected append, so that the leader resends only entries after the follower's commit
+     * index. This is safe because the leader has all committed entries (Raft paper, section 5.4). Without the
+     * adjustment, a follower whose log starts after a snapshot would ask for an earlier entry. The leader would
+     * backtrack forever and never learn of the snapshot.
      */
     private static AppendEntriesReplyProto withNextIndex(AppendEntriesReplyProto reply) {
         return reply.getResult() == AppendResult.INCONSISTENCY && reply.getNextIndex() <= reply.getFollowerCommit()
@@ -249,8 +253,9 @@ public final class SerialFollower extends ForwardingServer {
 
     /**
      * If the log contains the snapshot's last entry, commits up to that entry with a synthetic heartbeat. Ratis then
-     * skips the snapshot and retains the following entries (Raft paper, figure 13: InstallSnapshot, step 6). Otherwise
-     * it would install the snapshot, find its log longer than expected, and shut down on the next entry.
+     * skips the snapshot and retains the following entries (Raft paper, figure 13: InstallSnapshot, step 6). Without
+     * this commit, Ratis would install the snapshot, find its log longer than expected, and shut down on the next
+     * entry.
      */
     private void learnCommitted(InstallSnapshotRequestProto request) throws IOException {
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());

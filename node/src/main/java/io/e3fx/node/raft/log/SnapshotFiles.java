@@ -88,8 +88,9 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Restores the newest local snapshot after a crash between Ratis's two renames, before the leader's snapshot was in
-     * place.
+     * Moves the newest snapshot back from {@code aside} after a crash during a snapshot installation. Ratis first moves
+     * the local snapshots aside and then moves the leader's snapshot into place, so a crash in between leaves no
+     * snapshot in place.
      */
     private void restoreFrom(Path aside) throws IOException {
         Optional<Found> ours = found(aside).stream().findFirst();
@@ -176,7 +177,7 @@ public final class SnapshotFiles implements StateMachineStorage {
                 AtomicFile.sync(folder);
                 AtomicFile.sync(folder.resolveSibling("."));
             } catch (NoSuchFileException e) {
-                // A leader's snapshot is replacing the file; Ratis will ask again.
+                // A leader's snapshot is replacing the file. Ratis will ask for the newest snapshot again.
             }
         }
         return newest;

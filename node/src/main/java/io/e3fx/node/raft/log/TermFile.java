@@ -14,8 +14,8 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * The {@code raft-meta} file, in which Ratis stores the current term and vote. A member that loses them could vote
- * twice in a term (Raft paper, figure 2: persistent state). Ratis syncs the file but not its directory after the
- * rename, so a power failure may restore an older version.
+ * twice in a term (Raft paper, figure 2: persistent state). Ratis replaces the file by renaming a synced temporary
+ * file, but does not sync the directory. So a power failure may restore an older version.
  */
 final class TermFile {
     private final Path file;
@@ -35,7 +35,10 @@ final class TermFile {
         return Files.exists(file);
     }
 
-    /** Syncs the directory, which makes the rename durable. */
+    /**
+     * Syncs the file's directory. Ratis replaces the file by a rename, which is not durable until the directory is
+     * synced.
+     */
     void sync() throws IOException {
         AtomicFile.sync(file.resolveSibling("."));
     }
@@ -58,7 +61,10 @@ final class TermFile {
         return true;
     }
 
-    /** Returns the stored term. A corrupt file counts as up to date, so that Ratis reports it. */
+    /**
+     * Returns the stored term. For a corrupt file, returns {@code Long.MAX_VALUE}, so that the file is not overwritten
+     * and Ratis reports the corruption.
+     */
     private long knownTerm() throws IOException {
         if (!exists()) {
             return 0;

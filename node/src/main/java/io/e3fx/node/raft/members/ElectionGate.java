@@ -4,9 +4,9 @@ import io.e3fx.node.cluster.MemberId;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Prevents a member from campaigning while it is not a voter. Ratis shuts down a server that campaigns without being in
- * its configuration, but a member that is being added or removed must keep running and granting votes, or the others
- * may never reach a quorum. Confined to the membership thread, except for {@link #isClosed()}.
+ * Prevents a member from campaigning while it is not a voter, because Ratis shuts down a server that campaigns without
+ * being in its configuration. A member that is being added or removed must keep running and granting votes, or the
+ * other members may never reach a quorum. Confined to the membership thread, except for {@link #isClosed()}.
  */
 final class ElectionGate {
     private final MemberId self;
@@ -36,19 +36,19 @@ final class ElectionGate {
     /**
      * Creates a gate.
      *
-     * @param first the position until a configuration is known
+     * @param first whether the gate is open or closed until a Raft configuration is known
      */
     ElectionGate(MemberId self, Ratis ratis, Position first) {
         this.self = self;
         this.ratis = ratis;
         this.position = first;
-        // Ratis starts with elections enabled.
+        // Ratis starts with elections enabled, so it needs an update only if the gate starts closed.
         this.isRatisUpdated = first == Position.OPEN;
     }
 
     /**
-     * Whether this member must not request votes. Ratis starts before its elections can be paused, so the transport
-     * also checks this. Thread-safe.
+     * Whether this member must not request votes. The transport checks this too, because Ratis could request votes at
+     * startup, before its elections can be paused. Thread-safe.
      */
     boolean isClosed() {
         return position == Position.CLOSED;
@@ -78,9 +78,9 @@ final class ElectionGate {
     }
 
     /**
-     * Decides whether this member may campaign, based on the latest configuration even if it is uncommitted. After a
-     * restart, no configuration is known to be committed, and this member may be the only one whose log is long enough
-     * to win.
+     * Decides whether this member may campaign, based on the latest configuration even if it is uncommitted. Waiting
+     * for the commit could prevent any election: after a restart, no configuration is known to be committed, and this
+     * member may be the only one whose log is long enough to win.
      */
     private Position wanted() {
         boolean isFromLog = ratis.isConfigurationFromLog();

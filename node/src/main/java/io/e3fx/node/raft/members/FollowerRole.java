@@ -6,10 +6,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Lets a member grant votes even if it starts as a non-voter, as Raft requires (dissertation, section 4.1). Ratis
- * starts such a member as a listener or leaves it in the starting state, where it rejects all candidates until a leader
- * contacts it. But while the member is being added, promoted or removed, its vote may be needed to elect a leader.
- * Ratis has no API to change the role.
+ * Lets a member grant votes even if it starts as a non-voter, as Raft requires (dissertation, section 4.1). A member
+ * that is being added, promoted or removed may have to vote for a leader to be elected. But Ratis starts a non-voter as
+ * a listener or leaves it in the starting state, so the member rejects all candidates until a leader contacts it. This
+ * class changes the role by reflection, because Ratis has no API for that.
  */
 final class FollowerRole {
     private static final String REASON = "may have to vote";

@@ -114,8 +114,8 @@ final class Handshakes {
     }
 
     /**
-     * Records an incoming handshake. The peer is called back on the next tick only if it was unreachable or has not
-     * accepted this member; otherwise the two would call each other on every tick.
+     * Records an incoming handshake. If the peer was unreachable or has not accepted this member, schedules a handshake
+     * to it for the next tick. Doing so unconditionally would make the two members call each other on every tick.
      *
      * @return whether the peer was unreachable
      */
@@ -165,7 +165,10 @@ final class Handshakes {
         return contact != null && contact.isConnectedFor(nanoTime.getAsLong(), duration);
     }
 
-    /** Whether, since this process started, the peer has responded to a handshake with WELCOME or UNKNOWN. */
+    /**
+     * Whether the peer has accepted a handshake from this member since this process started. The verdicts WELCOME and
+     * UNKNOWN both count as acceptance.
+     */
     boolean isAcceptedBy(MemberId other) {
         Contact contact = contacts.get(other);
         return contact != null && contact.hasAccepted();
@@ -195,8 +198,8 @@ final class Handshakes {
         private CompletableFuture<Void> current = new CompletableFuture<>();
 
         /**
-         * Returns true, and marks a call as in flight, if one is due. The result must then be passed to {@link
-         * #onResponse}.
+         * If a handshake is due, marks it as in flight and returns true. The caller must then send the handshake and
+         * pass its outcome to {@link #onResponse}.
          */
         synchronized boolean isDue(long now, Duration interval) {
             if (isCalling || (!isDue && now - calledNanos < interval.toNanos())) {

@@ -73,8 +73,8 @@ public final class KnownMembers {
     }
 
     /**
-     * Whether the cluster has registered this member's data directory. Also true if the directory records the member's
-     * own removal, because its vote may be needed to complete that removal.
+     * Whether the cluster has registered this member's data directory. Also true if this member is known to be removed,
+     * because its vote may be needed to complete the removal.
      */
     boolean isAdmitted(RaftSettings.Self self) {
         Membership known = membership();
@@ -85,7 +85,10 @@ public final class KnownMembers {
                         .isPresent();
     }
 
-    /** Adopts the membership of an applied state, unless a newer one is known, as during log replay. */
+    /**
+     * Adopts the membership of an applied state. Does nothing if a newer membership is known, which happens during log
+     * replay.
+     */
     synchronized void learn(Applied applied) {
         Membership membership = applied.state().membership();
         if (applied.raftIndex() < newest.raftIndex()) {

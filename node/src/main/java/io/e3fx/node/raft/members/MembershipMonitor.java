@@ -148,8 +148,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Starts the periodic checks; Ratis must be running. The checks run on a dedicated thread. Any check, even the
-     * first, may shut that thread down.
+     * Starts the periodic checks on a dedicated thread; Ratis must be running. Any check, even the first, may shut that
+     * thread down if this member has been removed or rejected.
      */
     public void start() {
         if (parts.control().assumeFollowerRole()) {
@@ -167,7 +167,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         parts.known().save();
     }
 
-    /** Makes all later term requests fail, so that a stopping leader does not select this member as its successor. */
+    /**
+     * Makes this member fail all later requests for its Raft term, so that a stopping leader does not select it as the
+     * successor.
+     */
     public void markStopping() {
         isStopping = true;
     }
@@ -181,7 +184,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .map(all -> all.isDone(parts.known().newest().voters()))
                 .orElse(true);
         if (!mayVote() || !isComplete) {
-            // Defer only while this member is still a candidate, because Ratis blocks until the request returns.
+            // A deferred vote request blocks Ratis, so defer it only while this member is still a candidate.
             return startupQuorum.isPresent() && parts.control().isCandidate()
                     ? VoteRequests.Eligibility.DEFERRED
                     : VoteRequests.Eligibility.DENIED;
@@ -309,7 +312,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return self.member();
     }
 
-    /** Returns up-to-date cluster info, because a new member may ask as soon as its addition is acknowledged. */
+    /**
+     * Refreshes the cluster info from the applied state and returns it. The info must be current, because a new member
+     * may request it as soon as its addition is acknowledged.
+     */
     @Override
     public ClusterInfo known() {
         parts.known().learn(parts.consensus().applied());
@@ -339,8 +345,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Records a call from a peer. A previously unreachable peer gets an immediate handshake, because members that start
-     * together wait for their handshakes.
+     * Records a call from a peer. If the peer was unreachable until now, sends it a handshake immediately, because the
+     * startup of both members may be waiting for that handshake.
      */
     private void onCallFrom(MemberId caller) {
         if (!handshakes.receivedFrom(caller) || !isStarted) {
@@ -389,8 +395,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.data(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // A removed member trusts only a leader, so claim to lead only if the reported voters are at least as
-                // recent as the removal.
+                // A removed member trusts the voter list only if a leader reports it. Respond as a follower if this
+                // list may predate the removal.
                 isBehind ? votes.asFollower() : votes);
     }
 

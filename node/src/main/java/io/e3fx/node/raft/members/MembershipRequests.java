@@ -118,8 +118,8 @@ final class MembershipRequests implements MembershipChanges {
     }
 
     /**
-     * Returns why a member cannot be promoted, if it cannot. As in etcd, whether it has caught up is checked before
-     * whether it is a learner.
+     * Returns why a member cannot be promoted; empty if it can. As in etcd, the "not in sync" error takes precedence
+     * over the "not a learner" error.
      */
     private Optional<Membership.Problem> promotionProblem(Membership membership, MemberId member) {
         if (membership.member(member).isPresent() && !isInSync(member)) {

@@ -48,7 +48,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     @Override
     public VoterConfiguration configuration() {
         DivisionInfo info = division.get().getInfo();
-        // LeadershipCheck relies on these being read in this order: voters, role, term.
+        // LeadershipCheck relies on the order of the following reads: first the voters, then the role, then the term.
         RaftConfiguration configuration = division.get().getRaftConf();
         long committed = division.get().getRaftLog().getLastCommittedIndex();
         return new VoterConfiguration(
@@ -66,7 +66,10 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return ids;
     }
 
-    /** See {@link FollowerRole#assume}. */
+    /**
+     * Makes this member a follower that does not campaign, and returns whether its role changed. See
+     * {@link FollowerRole#assume}.
+     */
     boolean assumeFollowerRole() {
         return FollowerRole.assume(division.get());
     }

@@ -26,7 +26,7 @@ final class StartupQuorum {
     record Timeouts(Duration all, Duration max) {}
 
     /**
-     * Starts the wait.
+     * Starts the timeouts of the wait for the peers.
      *
      * @param hasResponded whether a peer has responded
      */
@@ -39,7 +39,7 @@ final class StartupQuorum {
     }
 
     /**
-     * Whether the wait is over.
+     * Whether this member can stop waiting for its peers and start the first election.
      *
      * @param voters all voters known to this member
      */

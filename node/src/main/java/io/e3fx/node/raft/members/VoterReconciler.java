@@ -110,7 +110,8 @@ final class VoterReconciler {
 
     /** Takes at most one reconciliation step. */
     void tick() {
-        // Read the state first, so that the voters published below are at least as recent.
+        // Read the applied state before Ratis' configuration, so that the voters published below are never older than
+        // the Raft index published with them.
         Applied applied = cluster.applied();
         Membership membership = applied.state().membership();
         VoterConfiguration before = ratis.configuration();
@@ -122,7 +123,8 @@ final class VoterReconciler {
         } else {
             isStalled = false;
         }
-        // Report the member that is being added even if its step has just completed.
+        // Publish the member that is being added even if its step has just completed. While a member is published as
+        // the newcomer, its removal is not confirmed.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(
@@ -166,8 +168,8 @@ final class VoterReconciler {
     }
 
     /**
-     * Whether this leader has stopped replicating to a reachable voter or learner. Allows a grace period, because the
-     * senders are updated slightly after the configuration.
+     * Whether this leader has stopped replicating to a reachable voter or learner. A short gap does not count, because
+     * Ratis starts replicating to a member slightly after the configuration has changed.
      */
     private boolean hasStalledReplication(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());

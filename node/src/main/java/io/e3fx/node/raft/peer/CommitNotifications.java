@@ -22,9 +22,10 @@ final class CommitNotifications {
     }
 
     /**
-     * Records the current commit index, and makes the index from the previous call due for sending.
+     * Records the current commit index. The index that the previous call recorded now becomes due for a separate
+     * message, unless an append has already carried it.
      *
-     * @return whether the index has advanced, in which case it must be sampled again
+     * @return whether the commit index has advanced, in which case this method must be called again later
      */
     boolean sample(long committed) {
         boolean hasMoved = seen < committed;

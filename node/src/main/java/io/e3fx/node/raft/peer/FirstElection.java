@@ -58,7 +58,7 @@ public final class FirstElection {
         }
     }
 
-    /** Returns the minimum timeout of later elections. */
+    /** Returns the normal minimum election timeout, which applies after the first election. */
     Duration electionTimeout() {
         return Duration.ofMillis(
                 RaftServerConfigKeys.Rpc.timeoutMin(properties, null).toLong(TimeUnit.MILLISECONDS));

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
 
-    /** The sampling interval for the commit index while it is advancing; see {@link CommitNotifications}. */
+    /** How often the commit index is checked while it is advancing; see {@link CommitNotifications}. */
     private static final long COMMIT_PAUSE_MS = 5;
 
     private final Parts parts;
@@ -53,8 +53,8 @@ final class LogSender extends LogAppenderBase {
     private long lastCall;
 
     /**
-     * Incremented whenever replication restarts from another index. Responses from earlier rounds must not reset the
-     * next index.
+     * The replication round, incremented whenever replication restarts from another index. A response from an earlier
+     * round is stale and must not reset the follower's next index.
      */
     private int round;
 
@@ -91,7 +91,7 @@ final class LogSender extends LogAppenderBase {
     private static final class Sent {
         private final int round;
 
-        /** The Raft index of the first entry; invalid for a heartbeat. */
+        /** The Raft index of the request's first entry, or {@code INVALID_LOG_INDEX} for a heartbeat. */
         private final long firstIndex;
 
         private final Timestamp time = Timestamp.currentTime();
@@ -174,8 +174,8 @@ final class LogSender extends LogAppenderBase {
     }
 
     /**
-     * Sends any pending updates. A thread that holds Ratis's lock defers to the appender thread, because sending may
-     * need that lock.
+     * Sends any pending entries or commit index. If the caller holds Ratis's server lock, leaves the sending to the
+     * appender thread, because sending may need that lock.
      */
     @Override
     public void notifyLogAppender() {
@@ -212,7 +212,10 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Uses the configured heartbeat interval, whereas the base class uses half the shortest election timeout. */
+    /**
+     * Returns the time until the next heartbeat, based on the configured heartbeat interval. The base class would use
+     * half the minimum election timeout.
+     */
     @Override
     public long getHeartbeatWaitTimeMs() {
         long ratisWaitMs = super.getHeartbeatWaitTimeMs();
@@ -247,7 +250,7 @@ final class LogSender extends LogAppenderBase {
             wake();
             return null;
         }
-        // Send no separate commit message while a request is in flight. The response to that request triggers this
+        // Send the commit index in a message of its own only if no request is in flight. Each response triggers this
         // check again.
         boolean isCommitDue = inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
@@ -363,7 +366,7 @@ final class LogSender extends LogAppenderBase {
                     return;
                 }
                 if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-                    break; // Ratis offers the snapshot to every new voter, even if it caught up as a learner.
+                    break; // Not an error: Ratis sends the snapshot even to a new voter that has caught up.
                 }
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());

@@ -52,8 +52,8 @@ public final class PeerCalls {
 
     /**
      * Request: the cluster ID and the two revisions of a {@link io.e3fx.node.machine.HashRequest} (8 bytes each).
-     * Response: the hash (4 bytes), or empty. A new hash algorithm needs a new message kind, or members would raise
-     * false alarms.
+     * Response: the hash (4 bytes), or empty if the member cannot compute it. A new hash algorithm needs a new message
+     * kind; otherwise members of different releases would raise false corruption alarms.
      */
     static final int HASH = 14;
 

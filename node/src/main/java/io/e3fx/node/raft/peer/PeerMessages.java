@@ -61,7 +61,7 @@ public final class PeerMessages {
      * A member's current term.
      *
      * @param data the ID of the member's data directory
-     * @param term the member has neither voted nor accepted entries in a later term
+     * @param term an upper bound on the terms in which the member has voted or accepted entries
      */
     public record Term(MemberId member, DataId data, long term) {
         byte[] toBytes() {

@@ -27,9 +27,12 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** The calls that Ratis makes on its transport. Thread-safe. */
+/** Implements Ratis's server transport on top of the peer connections. Thread-safe. */
 final class RaftRpc implements RaftServerRpc {
-    /** The call timeout, which is longer than any election. */
+    /**
+     * The timeout for election calls to a peer. It is longer than any election round, because Ratis itself interrupts a
+     * vote request when the round ends.
+     */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final PeerTransport.Parts parts;
@@ -77,7 +80,7 @@ final class RaftRpc implements RaftServerRpc {
 
     @Override
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
-        // Links reconnect automatically.
+        // There is nothing to do, because peer links reconnect automatically.
     }
 
     @Override
@@ -88,8 +91,8 @@ final class RaftRpc implements RaftServerRpc {
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply =
                 RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
-        // Ignore any shutdown request. A Ratis leader sends one to a candidate that is not a voter, even if the
-        // candidate is about to be added again.
+        // Clear the reply's shouldShutdown flag, so that this member keeps running. A Ratis leader sets the flag for
+        // any candidate that is not a voter, even one that is about to be added again.
         return reply.toBuilder().clearShouldShutdown().build();
     }
 

@@ -66,9 +66,9 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
 
     /** Which changes of the membership are allowed ({@code --strict-reconfig-check}). */
     public enum Reconfiguration {
-        /** Changes that keep the quorum safe, by etcd's rules. */
+        /** Allows only the membership changes that do not endanger the quorum, by etcd's rules. */
         STRICT,
-        /** All changes except the removal of the last voter. */
+        /** Allows every membership change except the removal of the last voter. */
         ANY
     }
 
@@ -101,8 +101,8 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
         }
 
         /**
-         * Returns how long a read waits for a peer's response. A slower peer is probably down, and reading through the
-         * log is then just as fast.
+         * Returns how long a linearizable read waits for a peer before it falls back to committing a no-op entry. A
+         * peer that takes longer is probably down, so waiting for it would be no faster than the fallback.
          */
         public Duration readIndex() {
             return Duration.ofMillis(election.toMillis() / 2);

@@ -42,7 +42,7 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @Test
-    void rejectsALimitInTheBodyInsteadOfExpiringAllLeases() throws IOException {
+    void rejectsLeaseIdInBodyInsteadOfExpiringAllLeases() throws IOException {
         Response response = client.sendForm("POST", FAULTS + "?kind=expire-leases", "lease=7", TOKEN)
                 .response();
         assertThat(response.status()).isEqualTo(400);
@@ -67,7 +67,8 @@ final class AdminFaultsWireTest extends WireTest {
                             .response()
                             .body())
                     .contains("/a/k");
-            // A response is held only after its write is visible.
+            // Wait until the faults hold back all three responses. The write becomes visible before its response is
+            // held back.
             await(() -> node.faults().clients().holds() == 3);
             request("DELETE", FAULTS + "?only=peers");
             assertThat(List.of(writer.isSilent(), watcher.isSilent(), reader.isSilent()))
@@ -84,7 +85,7 @@ final class AdminFaultsWireTest extends WireTest {
 
     @Test
     @Timeout(60)
-    void disconnectReleasesWatchersAndSparesMonitoring() throws IOException {
+    void disconnectFaultClosesWatchersButNotMonitoringConnections() throws IOException {
         try (RawClient monitor = new RawClient(node.port());
                 RawClient watcher = new RawClient(node.port())) {
             monitor.send("GET", "/v2/keys/", "User-Agent: e3fx").response();

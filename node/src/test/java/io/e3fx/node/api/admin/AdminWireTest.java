@@ -91,7 +91,7 @@ final class AdminWireTest extends WireTest {
                 "Sec-Fetch-Site: same-origin",
                 "Sec-Fetch-Site: none"
             })
-    void rejectsWebPagesEvenWithToken(String header) throws IOException {
+    void rejectsBrowserRequestsEvenWithToken(String header) throws IOException {
         for (String method : new String[] {"GET", "POST", "OPTIONS"}) {
             Response response = client.send(method, RAFT, TOKEN, header).response();
             assertThat(response.status()).isEqualTo(403);

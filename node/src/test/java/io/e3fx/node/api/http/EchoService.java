@@ -20,7 +20,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A test service that uses etcd's message types; each request selects its behaviour. Thread-safe. */
+/**
+ * A test service that uses etcd's message types. The fields of a request select how the service responds. Thread-safe.
+ */
 public final class EchoService {
     public static final CallStatus REJECTION = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
 
@@ -83,7 +85,9 @@ public final class EchoService {
         }
     }
 
-    /** Counts up to the request's limit in 64 KiB responses, then ends with an error if the key requests one. */
+    /**
+     * Sends {@code limit} numbered responses of 64 KiB each. Then ends, with an error if the request's key is "refuse".
+     */
     private final class Counting implements ResponseStream<RangeResponse> {
         private static final int BYTES = 64 << 10;
 

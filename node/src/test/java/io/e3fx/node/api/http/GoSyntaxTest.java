@@ -44,7 +44,7 @@ class GoSyntaxTest {
 
     @ParameterizedTest
     @CsvSource({"-, in numeric literal", "1e+, in exponent of numeric literal"})
-    void reportsEndOfInputInsideTokenAsSpace(String text, String where) {
+    void reportsTruncatedTokenAsInvalidSpaceCharacter(String text, String where) {
         assertProblem(text, "invalid character ' ' " + where);
         assertProblem("tru", "invalid character ' ' in literal true (expecting 'e')");
         assertProblem("\"\\", "invalid character ' ' in string escape code");
@@ -64,7 +64,7 @@ class GoSyntaxTest {
     }
 
     @Test
-    void reportsNewlineInStringEscaped() {
+    void escapesControlCharactersInErrorMessage() {
         assertProblem("\"a\nb\"", "invalid character '\\n' in string literal");
         assertProblem("\"\0\"", "invalid character '\\x00' in string literal");
     }

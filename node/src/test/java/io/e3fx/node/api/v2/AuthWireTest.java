@@ -120,7 +120,7 @@ final class AuthWireTest extends WireTest {
     }
 
     @Test
-    void acceptsNameUpToRequestLineLimit() throws IOException {
+    void acceptsLongUserNameUnlessRequestLineIsTooLong() throws IOException {
         String name = "n".repeat(4000);
         String json = "{\"user\":\"" + name + "\",\"password\":\"p\"}";
 

@@ -75,7 +75,8 @@ final class CertificateUserTest {
 
     @ParameterizedTest
     @CsvSource({"client, 404", "somebody, 401"})
-    void memberChangeRequiresV3RootCertificateIfOnlyV3HasAuth(String v3Root, int status) throws Exception {
+    void memberChangeRequiresCertificateOfV3RootUserWhenOnlyV3AuthIsEnabled(String v3Root, int status)
+            throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "root")) {
             node.consensus()
                     .propose(new Command.ChangeAuth(new V2AuthChange.Disable(), Instant.EPOCH))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The expectations match the JSON that a real etcd accepted and rejected. */
+/** Tests the parsing of JSON request bodies. The expected results are those of a real etcd. */
 class GoJsonTest {
     @ParameterizedTest
     @ValueSource(
@@ -146,7 +146,7 @@ class GoJsonTest {
     }
 
     @Test
-    void emptyGrantIsNotAnUpdate() throws Exception {
+    void roleRequestWithEmptyGrantIsNotAnUpdate() throws Exception {
         assertThat(role("{\"role\":\"r\",\"grant\":{\"kv\":{\"read\":[]}}}").isUpdate())
                 .isFalse();
     }

@@ -13,7 +13,7 @@ final class JsonEscapesTest {
     @ValueSource(
             strings = {"plain", "<a&b>", "\"\\/", "\n\r\t", "\b\f\u0001\u001f", "\u007f", "\u2028\u2029", "\u00fc\u65e5"
             })
-    void goStyleEscapesStringsLikeJsonBytes(String text) {
+    void goJsonStyleAndV2WriterEscapeStringsIdentically(String text) {
         JsonBytes expected = new JsonBytes(16).text(Bytes.of(text));
         assertThat(JsonStyle.GO.write(text))
                 .isEqualTo(UTF_8.decode(expected.toBuffer()).toString());

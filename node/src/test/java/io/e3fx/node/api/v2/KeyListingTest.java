@@ -19,7 +19,7 @@ final class KeyListingTest {
     private V2Store store = V2Store.EMPTY;
 
     @Test
-    void emptyRootOmitsKeyIndexesAndNodes() {
+    void listingOfEmptyRootHasOnlyDirField() {
         assertThat(get("/", false)).isEqualTo("{\"action\":\"get\",\"node\":{\"dir\":true}}\n");
     }
 

@@ -141,7 +141,7 @@ final class KeyParametersTest {
                 "application/x-www-form-urlencoded; charset=utf-8",
                 "application/x-www-form-urlencoded ; a=\"b;\\\"c\" ;",
             })
-    void recognizesFormTypeRegardlessOfParameters(String contentType) throws MalformedRequestException {
+    void recognizesFormContentTypeRegardlessOfItsParameters(String contentType) throws MalformedRequestException {
         assertThat(MediaType.of(contentType)).isEqualTo(MediaType.FORM);
     }
 

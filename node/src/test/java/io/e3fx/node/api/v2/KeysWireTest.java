@@ -209,7 +209,7 @@ final class KeysWireTest extends WireTest {
         "http://h, /",
         "http://h/a/../b, /b",
     })
-    void redirectsPathsAboveRootAndAbsoluteTargets(String target, String location) throws IOException {
+    void redirectsPathsAboveRootAndNonCanonicalAbsoluteUrls(String target, String location) throws IOException {
         Response response = client.send("GET", target).response();
         assertThat(response.status()).isEqualTo(301);
         assertThat(response.header("Location")).isEqualTo(location);

@@ -90,7 +90,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void clearedIndexIsError401() throws IOException {
+    void watchFromClearedIndexFailsWithErrorCode401() throws IOException {
         for (int i = 0; i < 1001; i++) {
             set("a", "1");
         }
@@ -214,7 +214,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void stateReplacementEndsResponseWithoutEvent() throws IOException {
+    void replacingMemberStateEndsWatchWithoutEvent() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
 
         node.consensus().replaceWith(node.consensus().applied().state());

@@ -181,7 +181,7 @@ final class WatchHubTest {
     @Test
     void watcherWithFutureWaitIndexSkipsEarlierEvents() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 3, Span.ONCE);
-        V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // 2^64-1
+        V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // As an unsigned index, -1 is 2^64-1.
 
         set("/a", "1");
         set("/a", "2");
@@ -245,7 +245,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void enforcesBurstLimit() {
+    void cancelsWatcherWhenOneLogEntryExceedsBurstLimit() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         setAtOnce(LIMITS.burstEvents() + 1);
@@ -292,7 +292,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void finishedWatcherCanBeClosedAfterDescendantIsWatched() {
+    void closingFinishedWatcherKeepsDescendantWatcherRegistered() {
         V2Watcher finished = waiting("/a", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
         set("/a/b", "1");
         waiting("/a/b", WatchScope.Depth.NODE, 0, Span.ONCE);

@@ -33,7 +33,7 @@ class HealthWireTest {
     }
 
     @Test
-    void reportsServing() throws Exception {
+    void healthCheckAndWatchReportServing() throws Exception {
         var check = server.unary(
                 "grpc.health.v1.Health/Check",
                 HealthCheckRequest.getDefaultInstance(),

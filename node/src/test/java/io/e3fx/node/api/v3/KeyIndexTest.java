@@ -52,8 +52,8 @@ class KeyIndexTest {
     }
 
     /**
-     * Returns a random key from a small alphabet that includes the zero byte. Some keys exceed the maximum indexed
-     * prefix.
+     * Returns a random key from a small alphabet that includes the zero byte. Some keys are longer than the longest
+     * prefix that the index stores.
      */
     private ByteString key() {
         String start = random.nextInt(4) == 0 ? "a".repeat(LONG) : "";

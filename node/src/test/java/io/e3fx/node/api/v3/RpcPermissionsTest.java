@@ -33,11 +33,11 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RpcPermissionsTest {
     /**
-     * Columns: the method; who may call it with v3 auth enabled; who may call it with only v2 auth enabled; the
-     * request.
+     * The expected permissions. The columns are: the method; who may call it with v3 auth enabled; who may call it with
+     * only v2 auth enabled; the request.
      *
      * <p>Roles cover the keys that start with "a". Lease 7 holds the key "ae/7", which is the leader of the election
-     * "ae". Status differs from etcd 3.5.30, which requires root (docs/etcd.md).
+     * "ae". Unlike e3fx, etcd 3.5.30 requires root for the Status method (docs/etcd.md).
      */
     private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"
@@ -122,7 +122,7 @@ class RpcPermissionsTest {
         READ,
         WRITE,
         READWRITE,
-        /** Root, or the user WRITE, whose user or role name is in the request. */
+        /** Only root and the user named WRITE may call the method, because the request names that user or its role. */
         WRITER,
         ROOT;
 

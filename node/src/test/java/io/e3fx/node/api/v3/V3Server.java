@@ -65,7 +65,6 @@ final class V3Server implements AutoCloseable {
         return new V3Server(0, nanoTime, WatchSettings.DEFAULT);
     }
 
-    /** Starts a server with the given watch settings. */
     static V3Server start(WatchSettings watching) throws IOException {
         return new V3Server(0, System::nanoTime, watching);
     }
@@ -75,7 +74,6 @@ final class V3Server implements AutoCloseable {
         return call(method, type, request, emptyResponse, Map.of());
     }
 
-    /** Starts a call with metadata. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
             String method, MethodType type, Q request, R emptyResponse, Map<String, String> metadata) {
         var call = new ListeningClient<Q, R>(client, GrpcClient.method(method, type, request, emptyResponse), metadata);

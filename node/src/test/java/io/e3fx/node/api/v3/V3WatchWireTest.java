@@ -103,7 +103,7 @@ class V3WatchWireTest {
     }
 
     @Test
-    void gatewayForwardsLeaderRequirement() throws Exception {
+    void gatewayHonoursHasLeaderHeader() throws Exception {
         server.loseLeader();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v3/kv/range"))
                 .header("Grpc-Metadata-Hasleader", "true")

@@ -178,8 +178,8 @@ class WatchModelTest {
         }
 
         /**
-         * Asserts that compaction removed a change that the watcher still needed. Not checked for a watcher that
-         * started in the past.
+         * Asserts that compaction removed a change that the watcher still needed. Skips the check if the watcher
+         * started at a past revision.
          */
         void assertMissed(long compactRevision) {
             if (!startedInThePast) {

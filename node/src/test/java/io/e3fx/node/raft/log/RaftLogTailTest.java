@@ -254,8 +254,8 @@ class RaftLogTailTest {
     }
 
     /**
-     * Finds the end of the last record from the record lengths, because a checksum may end in a zero byte that looks
-     * like padding.
+     * Finds the end of the last record by adding up the record lengths. Skipping the trailing zero padding would not
+     * work, because a checksum may also end in a zero byte.
      */
     private static long endOf(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).position(HEADER_BYTES);

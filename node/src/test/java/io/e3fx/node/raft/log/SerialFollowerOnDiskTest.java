@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends entries to a real member's log, acting as its leader. */
 @Timeout(60)
 class SerialFollowerOnDiskTest {
-    /** Sends each entry again, alone and with a newer entry, as a leader does after a rejection. */
+    /**
+     * A resent entry must not be acknowledged before it is synced. The test resends each entry twice, first alone and
+     * then with the next entry, as a leader does after a rejection.
+     */
     @Test
     void acknowledgesOnlySyncedEntries(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
@@ -51,8 +54,8 @@ class SerialFollowerOnDiskTest {
     }
 
     /**
-     * If a request starts at the beginning of the log, Ratis commits one entry too many. That entry is in the
-     * follower's log, but was not sent by this leader.
+     * Tests the workaround for a Ratis bug: if a request starts at the beginning of the log, Ratis commits one entry
+     * too many. That entry is in the follower's log, but was not sent by this leader.
      */
     @Test
     void commitsOnlyEntriesSentByLeader(@TempDir Path folder) throws Exception {
@@ -62,7 +65,8 @@ class SerialFollowerOnDiskTest {
             leader.send(0).get(30, SECONDS);
             leader.send(1).get(30, SECONDS);
 
-            // This request must commit nothing, because its sender may have different entries at these indexes.
+            // A request without entries must commit nothing, because the leader's entries 0 and 1 may differ from the
+            // follower's.
             leader.sendCommitted(5).get(30, SECONDS);
             assertThat(log.getLastCommittedIndex()).isEqualTo(RaftLog.INVALID_LOG_INDEX);
             leader.sendCommitted(5, 0).get(30, SECONDS);
@@ -134,8 +138,8 @@ class SerialFollowerOnDiskTest {
     }
 
     /**
-     * A member receives a snapshot that its log already covers if the leader changes while the member catches up, and
-     * the new leader has purged the entries before its snapshot.
+     * A member can receive a snapshot that its log already covers. This happens if the leader changes while the member
+     * catches up, and the new leader has purged the entries before its snapshot.
      */
     @Test
     void skipsSnapshotCoveredByLog(@TempDir Path folder) throws Exception {
@@ -166,7 +170,7 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** Starts one member and returns a fake leader with a peer's ID. */
+    /** Starts one member, and returns a fake leader that poses as another member of its cluster. */
     private static Leader leader(RaftCluster cluster) throws IOException {
         MemberId self = cluster.ids().get(1);
         cluster.start(self);

@@ -160,7 +160,10 @@ class SerialFollowerTest {
         assertThat(follower.requestVote(voteRequest)).isSameAs(vote);
     }
 
-    /** While a truncation is pending, the log wrongly counts the replacement entries as synced. */
+    /**
+     * While a log truncation is pending, Ratis counts the replacement entries as synced. A member elected in that state
+     * would count its unsynced entries toward the quorum.
+     */
     @Test
     void syncsLogAndOwnVoteBeforeCampaigning() throws Exception {
         flushed.set(6);
@@ -182,7 +185,10 @@ class SerialFollowerTest {
         candidate.prepareElection(voteRequest.toBuilder().setPreVote(true).build());
     }
 
-    /** The wait must end, because the thread that appends a new leader's entries waits for the candidacy to end. */
+    /**
+     * The thread that appends a new leader's entries waits for the candidacy to end. A candidate that kept waiting for
+     * its log to be synced would block that thread.
+     */
     @Test
     void stopsWaitingForSyncWhenCandidacyEnds() throws Exception {
         inFlight();
@@ -252,7 +258,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void rejectionDoesNotWaitForSync() throws Exception {
+    void rejectsAppendWithoutWaitingForSync() throws Exception {
         AppendEntriesReplyProto rejection = rejection(3, 2);
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(rejection));
@@ -294,7 +300,7 @@ class SerialFollowerTest {
         assertThat(follower.appendEntriesAsync(entries(7))).isCompletedWithValue(REPLY);
     }
 
-    /** The log is unchanged, so pending appends must keep waiting. */
+    /** A rejected snapshot does not change the log, so the pending appends can still succeed. */
     @Test
     void rejectedSnapshotLeavesAppendsPending() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = inFlight();

@@ -89,7 +89,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void retainsAllSnapshotsBelowLimit() throws Exception {
+    void retainsAllSnapshotsUntilMaxCountIsReached() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, Integer.MAX_VALUE);
         for (int raftIndex = 1; raftIndex <= 10; raftIndex++) {
             files.write(at(1, raftIndex));
@@ -144,7 +144,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void reportsCorruptSnapshotWithoutFallback() throws Exception {
+    void reportsCorruptSnapshotInsteadOfUsingOlderOne() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 1));
         files.write(at(1, 2));
@@ -171,7 +171,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void reportsDirectoryInPlaceOfSnapshot() throws Exception {
+    void reportsCorruptionIfSnapshotFileIsDirectory() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         Path newest = folder.resolve("0000000000000001-0000000000000002.snap");
         Files.createDirectory(newest);
@@ -237,7 +237,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void deletesOnlyAbortedTransfers() throws Exception {
+    void deletingAbortedTransfersKeepsUnfinishedLocalSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         transfer(files, "snapshot-1", at(2, 9));
         transfer(files, "snapshot-2", at(2, 9));

@@ -57,7 +57,7 @@ class TermFileTest {
     }
 
     @Test
-    void repairsStaleOrMissingFileWithCurrentTermAndSelfVote() throws Exception {
+    void repairsStaleOrMissingFileByWritingCurrentTermAndSelfVote() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());

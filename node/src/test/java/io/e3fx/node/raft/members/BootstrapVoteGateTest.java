@@ -25,7 +25,7 @@ class BootstrapVoteGateTest {
     }
 
     @Test
-    void opensOnceAllPeersHaveRecordedDataId() {
+    void opensOnceAllPeersHaveRecordedDataDirectoryId() {
         assertThat(voteGate.isDone(THREE)).isFalse();
         accepting.add(SECOND);
         assertThat(voteGate.isDone(THREE)).isFalse();

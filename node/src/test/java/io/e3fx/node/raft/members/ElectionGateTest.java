@@ -53,7 +53,7 @@ class ElectionGateTest {
     }
 
     @Test
-    void retriesUntilRatisAcceptsChange() {
+    void retriesPausingElectionsUntilRatisAccepts() {
         isRejecting = true;
         ElectionGate gate = gate(Position.CLOSED);
         configuration = configuration(true, OTHER);

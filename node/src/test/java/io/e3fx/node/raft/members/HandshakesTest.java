@@ -62,7 +62,7 @@ class HandshakesTest {
     }
 
     @Test
-    void retriesCallThatThrows() {
+    void retriesHandshakeIfSendingThrows() {
         canCall = false;
         tick();
         assertThat(sent).isEmpty();
@@ -73,7 +73,7 @@ class HandshakesTest {
     }
 
     @Test
-    void usesFastIntervalUntilAccepted() {
+    void usesFastIntervalUntilPeersAcceptThisMember() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         nanos += 10;
@@ -89,7 +89,7 @@ class HandshakesTest {
     }
 
     @Test
-    void revertsToNormalIntervalEvenIfNotAccepted() {
+    void fastHandshakesEndAfterStartupEvenIfPeersRejectThisMember() {
         nanos += 1000;
         tick();
         respondToAll(Verdict.OTHER_DATA);
@@ -102,7 +102,7 @@ class HandshakesTest {
     }
 
     @Test
-    void usesFastIntervalOnRequest() {
+    void speedUpSwitchesToFastInterval() {
         tick();
         respondToAll(Verdict.WELCOME);
         handshakes.speedUp();
@@ -112,7 +112,7 @@ class HandshakesTest {
     }
 
     @Test
-    void callsBackUnreachablePeerOnNextTick() {
+    void handshakeFromUnreachablePeerTriggersEarlyHandshake() {
         tick();
         responses.get(0).complete(view(sent.get(0).to(), Verdict.WELCOME));
         responses.get(1).completeExceptionally(new IllegalStateException());
@@ -122,7 +122,7 @@ class HandshakesTest {
     }
 
     @Test
-    void doesNotCallBackEarlyIfPeerHasAcceptedThisMember() {
+    void handshakeFromPeerThatHasAcceptedUsTriggersNoEarlyHandshake() {
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -131,7 +131,7 @@ class HandshakesTest {
     }
 
     @Test
-    void callsBackOnNextTickIfPeerHasNotAcceptedThisMember() {
+    void handshakeFromPeerThatHasNotAcceptedUsTriggersEarlyHandshake() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -140,7 +140,7 @@ class HandshakesTest {
     }
 
     @Test
-    void refreshWaitsForNewCalls() {
+    void refreshWaitsForHandshakesSentAfterIt() {
         tick();
         CompletableFuture<Void> requested = handshakes.refresh();
         respondToAll(Verdict.WELCOME);
@@ -201,7 +201,7 @@ class HandshakesTest {
     }
 
     @Test
-    void leaderOrUnreachablePeerIsNotFollower() {
+    void countsNeitherLeaderNorUnreachablePeerAsFollower() {
         tick();
         assertThat(handshakes.isFollower(OTHER)).isFalse();
         respondToAll(Verdict.WELCOME);

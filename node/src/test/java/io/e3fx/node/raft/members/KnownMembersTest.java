@@ -59,7 +59,7 @@ class KnownMembersTest {
     }
 
     @Test
-    void recordsOnlyInitialMembers() throws IOException {
+    void recordsDirectoryIdsOnlyForInitialMembers() throws IOException {
         KnownMembers known = known();
         known.recordDataId(new MemberId(77), FIRST);
         assertThat(known.newest().seenDataIds()).isEmpty();

@@ -43,7 +43,7 @@ class MembershipRequestsTest {
     private long nanos;
 
     @Test
-    void allowsAddToHealthyClusterOfOneOrThree() {
+    void allowsAddToHealthyClusterOfOneOrThreeMembers() {
         for (int members : new int[] {1, 3}) {
             FakeConsensus consensus = healthy(members);
             assertAccepted(strict(consensus).request(add(NEW)));
@@ -51,7 +51,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void rejectsAddUntilAllAreConnectedForFiveSeconds() {
+    void rejectsAddUntilAllMembersAreConnectedForFiveSeconds() {
         FakeConsensus consensus = healthy(3);
         connections.since.put(consensus.id(2), HEALTH.minusMillis(1));
         assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
@@ -59,7 +59,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void rejectsAddIfMemberHasJustStopped() {
+    void rejectsAddIfExistingMemberHasJustStopped() {
         FakeConsensus consensus = healthy(3);
         connections.lostOnRequest.add(consensus.id(2));
         assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
@@ -101,7 +101,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void allowsOneLearnerUntilAllMembersSupportFormatThree() {
+    void allowsOnlyOneLearnerUntilAllMembersSupportDataFormatThree() {
         FakeConsensus consensus = healthy(3);
         Optional<Membership.Problem> tooMany = Optional.of(Membership.Problem.TOO_MANY_LEARNERS);
         Command.MemberChange second = new Command.AddLearner(new MemberId(100), urls("second"), 2, NOW);

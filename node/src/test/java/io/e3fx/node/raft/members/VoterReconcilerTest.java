@@ -69,7 +69,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void admitsReachableMemberThenAddsVoter() {
+    void registersReachableMemberBeforeAddingItAsVoter() {
         add(D);
         cluster.reachable.put(D, DATA);
         tick();
@@ -215,7 +215,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void abandonsSlowAddWhenOtherChangesWait() {
+    void abandonsSlowVoterAdditionIfOtherChangesArePending() {
         letDVote();
         nanos += 1000;
         tick();
@@ -267,7 +267,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void ignoresMissingSenderForUnreachableVoter() {
+    void doesNotStepDownIfUnreachableVoterHasNoLogSender() {
         ratis.forgotten = Set.of(B);
         tick();
         nanos += 2 * PAUSE;
@@ -293,7 +293,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void toleratesMissingSenderDuringAndShortlyAfterChange() {
+    void toleratesMissingLogSenderDuringAndShortlyAfterVoterChange() {
         cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B);
         ratis.isCommitted = false;
@@ -312,7 +312,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void timeAsFollowerDoesNotCountAsStall() {
+    void timeAsFollowerDoesNotCountAsStalledReplication() {
         cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B, C);
         tick();

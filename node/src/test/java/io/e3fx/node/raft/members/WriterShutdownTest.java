@@ -53,7 +53,7 @@ class WriterShutdownTest {
     }
 
     @Test
-    void interruptedCallerDoesNotWait() throws Exception {
+    void shutdownDoesNotWaitForTaskIfCallerIsInterrupted() throws Exception {
         Future<?> work = thread.submit(this::work);
         startedAt.await();
 

@@ -18,7 +18,7 @@ class CommitNotificationsTest {
     }
 
     @Test
-    void needsNoSeparateMessageUnderWriteLoad() {
+    void needsNoNotificationWhileWritesCarryCommitIndex() {
         for (long index = 1; index < 10; index++) {
             assertThat(notifications.sample(index)).isTrue();
             notifications.markSent(index - 1);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the peer port with calls from a non-member. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class PeerCallHandlerTest {
-    /** A timeout far below any request timeout. */
+    /** The timeout for peer calls, which are expected to be answered or rejected at once. */
     private static final Duration QUICK = Duration.ofSeconds(5);
 
     @TempDir
@@ -104,7 +104,7 @@ class PeerCallHandlerTest {
     }
 
     @Test
-    void onlyIntendedRecipientAcceptsHandshake() throws Exception {
+    void rejectsHandshakeAddressedToAnotherMember() throws Exception {
         DataId data = new DataId(5);
         MemberId unknownPeer = new MemberId(42);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
@@ -123,7 +123,7 @@ class PeerCallHandlerTest {
     }
 
     @Test
-    void onlyIntendedRecipientReturnsTermAndReadIndex() throws Exception {
+    void rejectsTermAndReadIndexRequestsAddressedToAnotherMember() throws Exception {
         DataId data = new DataId(5);
         MemberId unknownPeer = new MemberId(42);
         Handshake handshake = new Handshake(cluster.clusterId(), unknownPeer, data, id);

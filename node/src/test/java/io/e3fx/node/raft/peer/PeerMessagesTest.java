@@ -32,7 +32,7 @@ class PeerMessagesTest {
 
     @ParameterizedTest
     @EnumSource(Verdict.class)
-    void roundTripsView(Verdict verdict) {
+    void roundTripsHandshakeResponse(Verdict verdict) {
         for (Votes votes : new Votes[] {
             new Votes(true, 7, 8, Set.of(X, Y), true, Optional.of(X)),
             new Votes(false, 0, -1, Set.of(), false, Optional.empty()),
@@ -45,7 +45,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void rejectsUnknownVerdict() {
+    void rejectsHandshakeResponseWithUnknownVerdict() {
         Votes votes = new Votes(false, 0, -1, Set.of(), false, Optional.empty());
         byte[] view = new View(X, new DataId(5), 2, Verdict.WELCOME, votes).toBytes();
         view[1 + 2 * Long.BYTES] = 9;

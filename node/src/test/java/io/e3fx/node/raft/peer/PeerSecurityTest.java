@@ -141,7 +141,7 @@ class PeerSecurityTest {
     }
 
     @Test
-    void memberWithoutClientAuthStillPresentsItsCertificateToPeers() throws Exception {
+    void presentsOwnCertificateToPeersEvenWhenNotRequestingTheirs() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             cluster.useTls(id, member("ec"));
@@ -209,7 +209,10 @@ class PeerSecurityTest {
         Files.copy(TestTls.file(by), file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Uses a new connection for each call. */
+    /**
+     * Asserts that the member accepts a new connection with these TLS settings. The check sends an invalid batch, so
+     * the "invalid batch" error proves that the request got through.
+     */
     private static void assertAccepted(RaftCluster cluster, String address, Optional<PeerTls> security) {
         assertResponse(cluster, address, security, "invalid batch for this protocol version");
     }

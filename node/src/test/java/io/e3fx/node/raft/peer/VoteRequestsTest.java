@@ -23,7 +23,10 @@ class VoteRequestsTest {
     private final List<String> sent = new ArrayList<>();
     private int failures;
 
-    /** Ratis may campaign before its elections are paused, and shuts down if a peer responds that it is not a voter. */
+    /**
+     * Ratis may campaign before the member has paused its elections. Such a vote request must not be sent, because
+     * Ratis shuts down if a peer responds that the candidate is not a voter.
+     */
     @Test
     void ineligibleMemberRequestsNoVotes() throws IOException {
         Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(Eligibility.DENIED, Eligibility.ALLOWED));
@@ -52,7 +55,7 @@ class VoteRequestsTest {
     }
 
     @Test
-    void deferredMemberGivesUpWhenElectionRoundEnds() {
+    void stopsWaitingForEligibilityWhenInterrupted() {
         VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.DEFERRED, first(), NOTHING);
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         Thread.currentThread().interrupt();
@@ -72,7 +75,7 @@ class VoteRequestsTest {
     }
 
     @Test
-    void retriesDuringBootstrapForOneElectionTimeout() throws IOException {
+    void retriesVoteRequestForOneElectionTimeoutDuringBootstrap() throws IOException {
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         failures = 60;
         new VoteRequests(this::send, () -> Eligibility.BOOTSTRAPPING, first(), NOTHING).requestVote(request);

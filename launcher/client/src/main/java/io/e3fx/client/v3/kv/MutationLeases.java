@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
  */
 final class MutationLeases {
 
-    /** Above this number, leases are checked with one listing instead of individually. */
+    /**
+     * The maximum number of leases whose existence is checked with one request each. For more leases, a single request
+     * lists all leases.
+     */
     private static final int MAX_SINGLE_CHECKS = 8;
 
     private final V3Calls calls;
@@ -46,14 +49,14 @@ final class MutationLeases {
         this.writes = writes;
     }
 
-    /** The TTL of the lease that a write grants; 0 if it grants none. */
+    /** Returns the TTL of the new lease that the write needs, or 0 if it needs no new lease. */
     static long grantedSeconds(Write write) {
         return write.ttl() instanceof Ttl.Unchanged
                 ? 0
                 : write.ttl().time().map(time -> Math.max(1, time.seconds())).orElse(0L);
     }
 
-    /** The existing lease that a write names; 0 if it names none. */
+    /** Returns the ID of the existing lease that the write refers to, or 0 if it refers to none. */
     static long named(Write write) {
         return switch (write.ttl()) {
             case Ttl.OnLease(long lease) -> lease;
@@ -129,7 +132,8 @@ final class MutationLeases {
                 }
             }
         } catch (RejectedException | UnexpectedReplyException _) {
-            // The user may not list leases, or the server cannot. The caller then splits the transaction instead.
+            // The user is not permitted to list leases, or the server does not support it. The caller finds the failing
+            // write by splitting the transaction instead.
         }
         missing.forEach(lease -> gone.put(lease, error));
         return !missing.isEmpty();

@@ -42,8 +42,8 @@ final class MutationRun {
     private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
 
     /**
-     * A mutation above this limit or {@link #MAX_TRIED_BYTES} is split without first being tried as one transaction.
-     * etcd warns if its request limit is set above 10 MiB.
+     * A mutation above this limit or {@link #MAX_TRIED_BYTES} is split without first being tried as one transaction. A
+     * cluster is unlikely to accept more than 10 MiB, because etcd warns about a higher request limit.
      */
     private static final int MAX_TRIED_OPS = 20_000;
 
@@ -73,7 +73,10 @@ final class MutationRun {
      */
     private long maxGroups = Integer.MAX_VALUE;
 
-    /** A revision that precedes the next transaction; 0 until a revision has been read. */
+    /**
+     * A revision that precedes the next transaction, or 0 until one has been read. If the transaction's outcome is
+     * unknown, the search for its writes starts here.
+     */
     private long seenRevision;
 
     private boolean isAborted;
@@ -239,7 +242,7 @@ final class MutationRun {
             putBack(again);
             report(outcomes);
         } else if (batch.size() > 1) {
-            // The guard of a prefix delete failed, but the response does not identify the prefix.
+            // The guard of a prefix delete failed, but the response does not say which one. Split the batch to find it.
             split(batch);
         } else {
             Write write = parts.getFirst().write();

@@ -93,8 +93,8 @@ final class RevisionReads {
     }
 
     /**
-     * Returns the changes that the request made. No other request wrote at this revision, so there is no need to know
-     * which transaction branches ran.
+     * Returns the changes that the request made, by comparing every range that it could have written with the previous
+     * revision. No other request wrote at this revision, so it does not matter which transaction branches ran.
      */
     Changes changedBy(RawRequest request) throws InterruptedException {
         List<RequestOp> writes =

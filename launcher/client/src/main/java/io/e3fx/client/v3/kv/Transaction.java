@@ -24,8 +24,8 @@ final class Transaction {
     /**
      * The result of a transaction.
      *
-     * @param found the previous state of each part's key. For a directory delete this is a placeholder, or empty if the
-     *     delete was applied and found no keys
+     * @param found for each write, the previous state of its key. For a directory delete, the element is the
+     *     placeholder {@code SOME_KEYS}, or empty if the delete was applied and found no keys
      * @param revision the revision of the response, or the one at which the transaction was applied
      */
     record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
@@ -55,7 +55,10 @@ final class Transaction {
         return new Result(isApplied, found, reply.value().getHeader().getRevision());
     }
 
-    /** Whether the transaction created a revision. A repeated directory delete succeeds without creating one. */
+    /**
+     * Whether the transaction created a revision. Deleting a directory that is already gone succeeds without creating
+     * one.
+     */
     boolean hasChanged(Result result) {
         return result.isApplied()
                 && (!parts.stream().allMatch(TxnPart::isTree)
@@ -63,11 +66,12 @@ final class Transaction {
     }
 
     /**
-     * Searches for the revision that this transaction created. A revision matches if all guards held just before it and
-     * it left all keys as the transaction would. An identical write by another client also matches.
+     * Searches for the revision that this transaction created. A revision matches if all guards held at the preceding
+     * revision, and the keys have the state that the transaction would give them. An identical write by another client
+     * also matches.
      *
      * @param sinceRevision a revision from before the transaction was sent
-     * @throws EtcdException also if the revisions since then are compacted
+     * @throws EtcdException if a read fails, or the revisions to search have been compacted
      */
     Optional<Result> find(long sinceRevision) throws EtcdException, InterruptedException {
         long newest = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0);
@@ -102,7 +106,8 @@ final class Transaction {
                 return modRevision == 0 || modRevision > after;
             });
         }
-        // Check every revision: a binary search could miss a key that was created and deleted again.
+        // The key did not exist at first, so check every revision: a binary search could miss that the key was created
+        // and deleted again.
         for (long from = after + 1; from <= newest; from += MutationRun.DEFAULT_MAX_TXN_OPS) {
             long to = Math.min(newest, from + MutationRun.DEFAULT_MAX_TXN_OPS - 1);
             List<RangeRequest> requests = LongStream.rangeClosed(from, to)

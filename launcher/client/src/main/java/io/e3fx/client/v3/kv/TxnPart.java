@@ -80,7 +80,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return comparesKey() && compares.getFirst().getTarget() == CompareTarget.MOD;
     }
 
-    /** Whether the guard of a single key holds in this state. */
+    /** Whether this part's guard on a single key is satisfied by the key's current state. */
     boolean holds(Optional<KeyValue> current) {
         return compares.stream().allMatch(compare -> switch (compare.getTarget()) {
             case CREATE -> current.isPresent() == (compare.getResult() == CompareResult.GREATER);

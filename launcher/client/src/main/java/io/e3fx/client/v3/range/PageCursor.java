@@ -49,7 +49,8 @@ public final class PageCursor {
     private static final int PAGE_BYTES = 1 << 20;
 
     /**
-     * If more than this many pages remain, narrowing the requests to a window is worth the extra request.
+     * The number of remaining pages above which requests are narrowed to a key prefix. For fewer pages, narrowing is
+     * not worth the extra request that it costs.
      */
     private static final int MANY_PAGES = 4;
 
@@ -80,7 +81,7 @@ public final class PageCursor {
         return !ranges.isEmpty();
     }
 
-    /** The total number of keys in the ranges that have been started. */
+    /** Returns the total number of keys in all ranges whose first page has been read. */
     long knownKeys() {
         return knownKeys;
     }

@@ -24,7 +24,7 @@ public final class RangeReader {
     /** The default of etcd's {@code --max-txn-ops}. The API does not report the actual limit. */
     private static final int DEFAULT_MAX_TXN_OPS = 128;
 
-    /** A larger page is dropped unread and requested again with fewer keys. */
+    /** The size limit of a page. A larger page is dropped unread and requested again with fewer keys. */
     private static final long MAX_PAGE_BYTES = 16 << 20;
 
     private static final int PAGE_DIVISOR = 16;

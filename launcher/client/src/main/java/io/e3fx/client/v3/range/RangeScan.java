@@ -79,19 +79,21 @@ public final class RangeScan {
         return retries.read(() -> reader.read(request));
     }
 
-    /** Returns the parts of a range that the user may read, and records the others. */
+    /** Returns the parts of a range that the user may read, and records the remaining parts as unreadable. */
     public List<ByteRange> readable(ByteRange range) throws EtcdException, InterruptedException {
         List<ByteRange> parts = retries.read(() -> calls.readableOf(range));
         unreadable.addAll(range.without(parts));
         return parts;
     }
 
-    /** Adds the remaining time of the lease, which is read once per lease. */
+    /** Returns the entry with the remaining TTL of its lease. Each lease is read only once. */
     public KeyEntry withTtl(KeyEntry entry) throws EtcdException, InterruptedException {
         return retries.read(() -> leases.withTtl(entry));
     }
 
-    /** Makes reads fail once the first revision is compacted, instead of continuing at a newer one. */
+    /**
+     * Makes reads fail once the revision of the first response is compacted, instead of continuing at a newer revision.
+     */
     public void pin() {
         reader.pin();
     }

@@ -58,7 +58,7 @@ public final class RangeWatch implements AutoCloseable {
             V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
             throws EtcdException, InterruptedException {
         if (ranges.isEmpty()) {
-            // Callers pass only readable ranges, so the user may read none of the watched keys.
+            // Callers omit the ranges that the user may not read, so an empty list means that permission is denied.
             throw GrpcErrors.rejected(
                     Reason.PERMISSION_DENIED,
                     "permission denied",
@@ -174,7 +174,7 @@ public final class RangeWatch implements AutoCloseable {
             Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
             return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
         } catch (RejectedException _) {
-            // Status may require root.
+            // The Status call may require the root role. Without the version, assume that progress is not ordered.
             return false;
         }
     }

@@ -14,7 +14,7 @@ import io.e3fx.messages.WatchResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** A watch that reports the names and sizes of future writes. One thread reads it, and any thread may close it. */
+/** A watch that reports the key and size of each future write. One thread reads it, and any thread may close it. */
 public final class WriteWatch implements AutoCloseable {
 
     /**

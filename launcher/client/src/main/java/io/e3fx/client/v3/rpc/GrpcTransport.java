@@ -131,7 +131,7 @@ final class GrpcTransport implements V3Transport {
                 throw rejection;
             }
         } catch (IOException _) {
-            // The caller reports its own timeout.
+            // The leader check failed too, so the caller reports the timeout of the original request.
         }
     }
 

@@ -25,7 +25,12 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
     private final Duration idleTimeout;
 
-    /** Creates the transport. Use a timeout of at least 15 s, because etcd allows only one PING every 5 s. */
+    /**
+     * Creates the transport.
+     *
+     * @param idleTimeout should be at least 15 s, because a PING may be sent after each third of it, and etcd allows
+     *     only one PING every 5 s
+     */
     KeepAliveTransport(HTTP2Client client, Duration idleTimeout) {
         super(client);
         this.idleTimeout = idleTimeout;
@@ -64,7 +69,8 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
         @Override
         public void run() {
-            // A request that timed out no longer has a stream, so also check whether any bytes were written.
+            // Bytes sent since the last check also count as waiting for a response, because a request that has timed
+            // out no longer has a stream.
             boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
             silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
             bytesIn = connection.getBytesIn();

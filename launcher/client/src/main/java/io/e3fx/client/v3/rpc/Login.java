@@ -72,7 +72,7 @@ final class Login {
                 authenticate(endpoint, user.get());
             }
         } catch (IOException | GrpcException _) {
-            // The caller reports the timeout.
+            // Ignore the failed login: the caller reports the timeout of its original request.
         } finally {
             lock.unlock();
         }

@@ -27,8 +27,8 @@ public final class ReadableKeys {
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
     /**
-     * The ranges that the next {@link #refresh} compares with. {@link #readable} cannot serve for that, because a new
-     * login replaces it.
+     * The ranges that the last {@link #refresh} read, which the next one compares with. They are stored separately from
+     * {@link #readable}, because a new login replaces that cache.
      */
     private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
 
@@ -127,7 +127,8 @@ public final class ReadableKeys {
                     .value()
                     .getRolesList();
         } catch (RejectedException e) {
-            // The certificate's common name may match no user. Leave it to the cluster to reject each request.
+            // With certificate authentication, the common name may match no user. Assume access to all keys, and leave
+            // it to the cluster to reject each request.
             if (calls.credentials().isEmpty()) {
                 return ALL;
             }

@@ -79,7 +79,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                         response(info.revision()).setWatchId(PROGRESS_WATCH_ID).build());
     }
 
-    /** Returns the next batch, which contains all remaining events up to the revision in its header. */
+    /** Returns the next batch of events. If the batch ends in the middle of a revision, it is marked as a fragment. */
     private WatchResponse events() throws IOException {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         long revision = 0;

@@ -285,7 +285,8 @@ public final class V3Calls {
             if (!rejected.details().contains("corrupt cluster")) {
                 throw rejected;
             }
-            // A CORRUPT alarm may block ranges, but removing the member and disarming the alarm must stay possible.
+            // A CORRUPT alarm has blocked the range request. Verify the member with a Status call instead, so that the
+            // user can still remove the corrupt member and disarm the alarm.
             var _ = at(endpoint, V3Method.STATUS, StatusRequest.getDefaultInstance());
         }
     }
@@ -319,7 +320,8 @@ public final class V3Calls {
 
     /** Reads the user's permissions again and returns whether the readable keys have changed. */
     public boolean refreshPermissions() throws EtcdException, InterruptedException {
-        // Serializable calls must work without a quorum, but reading a user or a role requires one.
+        // Skip the refresh for serializable calls. They must work without a quorum, but reading a user or a role
+        // requires one.
         return !isSerializable && readableKeys.refresh(this);
     }
 

@@ -168,7 +168,8 @@ public record V3Method<A extends Message>(
             ofAccounts("RoleRevokePermission", "role/revoke");
 
     /**
-     * Creates a method that changes users or roles. All their responses contain only a header, so they share one type.
+     * Creates a method that changes users or roles. The response of every such method contains only a header, so it can
+     * be parsed as an {@code AuthEnableResponse}.
      */
     private static V3Method<AuthEnableResponse> ofAccounts(String name, String gateway) {
         return write("Auth/" + name, "auth/" + gateway, AuthEnableResponse.parser(), AuthEnableResponse::getHeader);

@@ -11,7 +11,10 @@ public interface V3Transport extends AutoCloseable {
 
     /** The responses of a call. */
     interface Responses<A extends Message> extends AutoCloseable {
-        /** Waits for the next message, on one thread at a time; absent at the end. */
+        /**
+         * Waits for the next message, and returns empty at the end of the stream. Only one thread may call this at a
+         * time.
+         */
         Optional<A> next() throws IOException, GrpcException;
 
         /** Sends another message on a bidirectional stream, from any thread. If that fails, {@link #next} throws. */
@@ -33,7 +36,7 @@ public interface V3Transport extends AutoCloseable {
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, InterruptedException;
 
-    /** Returns a transport with long timeouts, for slow calls with a single request. */
+    /** Returns a transport with long timeouts. Use it for slow calls that send only one request message. */
     V3Transport withLongTimeouts();
 
     /** Returns a transport with a lower response size limit, for unary calls. */

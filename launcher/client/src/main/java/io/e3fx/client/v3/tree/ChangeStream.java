@@ -117,7 +117,10 @@ public final class ChangeStream implements WatchStream {
         return true;
     }
 
-    /** Waits for a response. Fails on timeout, because silence can mean a lagging watch as well as no changes. */
+    /**
+     * Waits for a watch response. Fails on timeout, because silence does not prove that the watch has caught up: it may
+     * also be lagging.
+     */
     private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
         for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
             if (requestsProgress) {
@@ -150,8 +153,11 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Receives one response, and keeps receiving while events are held back. Delivering only part of a revision would
-     * make a caller that resumes the watch miss the rest. Returns false if the stream ended first.
+     * Receives responses until the queued events can be delivered: the last revision is complete, and no check for
+     * empty directories is pending. If only part of a revision were delivered, a caller that resumes the watch would
+     * miss the rest.
+     *
+     * @return false if the stream ended before the events could be delivered
      */
     private boolean receive() throws EtcdException, InterruptedException {
         heldBytes = 0;
@@ -179,8 +185,8 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Queues the events for directories that have become empty. After a mass delete, they are also queued before the
-     * events of their keys, so that a view can drop each directory at once.
+     * Queues the events for directories that have become empty. After a mass delete, each directory's delete event is
+     * also queued ahead of its keys' events, so that a view can drop the whole directory at once.
      */
     private void reportEmptied() throws EtcdException, InterruptedException {
         List<Event> events = emptied.remove(revision);
@@ -191,8 +197,8 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Discards the held-back events and forgets the directories that they created, so that the next watch reports both
-     * again.
+     * Discards the undelivered events and forgets the directories that they created, so that a resumed watch reports
+     * these events and directories again.
      */
     private void discardHeld() {
         ready.stream()
@@ -201,7 +207,7 @@ public final class ChangeStream implements WatchStream {
         ready.clear();
     }
 
-    /** Waits for another response, but only until the next check is due. */
+    /** Returns whether another response arrives before the next check for empty directories is due. */
     private boolean respondsBeforeCheck() throws InterruptedException {
         long waitNanos = nextCheckNanos - calls.scheduler().nanoTime();
         return waitNanos > 0 && heldBytes <= MAX_HELD_BYTES && respondsWithin(waitNanos);

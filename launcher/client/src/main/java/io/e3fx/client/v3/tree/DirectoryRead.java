@@ -48,7 +48,10 @@ final class DirectoryRead {
     /** In etcd, reading a key takes about this many times as much CPU time as counting it. */
     private static final int READ_TO_COUNT_COST = 16;
 
-    /** If more than this many pages remain, narrowing the requests to a window is worth the extra request. */
+    /**
+     * If more than this many pages remain, each request covers only a part of the remaining range. That costs an extra
+     * request, but etcd has fewer keys to count.
+     */
     private static final int MANY_PAGES = 4;
 
     private final V3Calls calls;
@@ -210,7 +213,10 @@ final class DirectoryRead {
         }
     }
 
-    /** Processes the first key of a child, and returns the smallest key that can follow that child. */
+    /**
+     * Adds the child (a key or a subdirectory) to which {@code pair} belongs. Returns the key at which to continue
+     * reading, which skips the rest of a subdirectory.
+     */
     private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
         ByteString key = pair.getKey();
         if (endOfName < 0) {

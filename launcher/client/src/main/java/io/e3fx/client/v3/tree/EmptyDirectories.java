@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Finds the displayed directories that have become empty. A directory that had n keys when it was counted is not
- * counted again until n keys were deleted from it. Confined to one thread.
+ * Finds the displayed directories that have become empty, by counting their keys. To save requests, a directory with n
+ * keys is counted again only after n deletes. Confined to one thread.
  */
 final class EmptyDirectories {
 
@@ -36,7 +36,7 @@ final class EmptyDirectories {
      */
     private final Map<TreePath, Long> minKeys = new HashMap<>();
 
-    /** Subdirectories come before their parents. */
+    /** The directories that may have become empty. Subdirectories come before their parents. */
     private final Set<TreePath> candidates = new TreeSet<>(Comparator.reverseOrder());
 
     EmptyDirectories(V3Calls calls, Set<TreePath> shown) {
@@ -44,7 +44,9 @@ final class EmptyDirectories {
         this.shown = shown;
     }
 
-    /** Records the delete of a key. Sends no request. */
+    /**
+     * Records that a key was deleted, and notes which of its ancestor directories may now be empty. Sends no request.
+     */
     void deleted(TreePath path) {
         for (TreePath directory = path.parent(); !directory.isRoot(); directory = directory.parent()) {
             long left = minKeys.getOrDefault(directory, 0L) - 1;
@@ -101,7 +103,7 @@ final class EmptyDirectories {
         return Event.put(TreeNodes.of(path, pair), Optional.empty()).at(revision);
     }
 
-    /** Reads the permitted parts of one range per directory. */
+    /** Reads one range for each directory, skipping the parts that the user may not read. */
     private Map<TreePath, List<RangeResponse>> read(
             RangeReader reader, List<TreePath> directories, Function<TreePath, ByteRange> range, boolean isCountOnly)
             throws EtcdException, InterruptedException {

@@ -20,8 +20,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Scans the keys that a path of the tree stands for, and marks each {@linkplain TreePath#own own key}. Used once, by
- * one thread.
+ * Scans the keys at and below a tree path. A key that has the same name as a directory is reported as that directory's
+ * {@linkplain TreePath#own own key}. Used once, by one thread.
  */
 final class PathRead {
     private final V3Calls calls;
@@ -43,7 +43,7 @@ final class PathRead {
         this.sink = sink;
     }
 
-    /** See {@link Walk.Mode#SUBTREE}. */
+    /** Reads the key at the path and all keys below it, as specified by {@link Walk.Mode#SUBTREE}. */
     void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable =
@@ -68,7 +68,7 @@ final class PathRead {
         }
     }
 
-    /** See {@link Walk.Mode#BELOW}. */
+    /** Reads only the keys below the path, as specified by {@link Walk.Mode#BELOW}. */
     void below() throws EtcdException, InterruptedException {
         ranges.readPages(ranges.readable(ByteRange.of(path.range())), Paging.LARGE, wantsValues, (response, page) -> {
             for (KeyValue pair : response.getKvsList()) {
@@ -81,7 +81,7 @@ final class PathRead {
         settle(ByteString.EMPTY);
     }
 
-    /** Reports each undecided key once {@code next} shows whether there are keys below it. */
+    /** Reports each key in {@code undecided} as soon as the next scanned key shows whether it is also a directory. */
     private void settle(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty()) {
             ByteString key = undecided.getFirst().getKey();

@@ -13,7 +13,10 @@ import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.messages.KeyValue;
 
-/** Converts key-values to what the tree shows, where a {@linkplain KeyEntry#MARKER marker} is a directory. */
+/**
+ * Converts key-values to tree nodes. A key with the {@linkplain KeyEntry#MARKER directory marker} as its value becomes
+ * a directory.
+ */
 final class TreeNodes {
     private static final ByteString MARKER = Pairs.bytes(KeyEntry.MARKER);
 

@@ -40,7 +40,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     /** The directories that have been listed; {@link ChangeStream} reports their changes. */
     private final Set<TreePath> directories;
 
-    /** The directory whose listing reloads the user's permissions; see {@link #startingAt}. */
+    /** Listing this directory also reloads the user's permissions; see {@link #startingAt}. */
     private final Optional<TreePath> top;
 
     private final Runnable permissionsChanged;
@@ -61,7 +61,10 @@ public final class V3Tree extends V3Keys implements KeyAccess {
         this.directories = directories;
     }
 
-    /** Returns a tree with brief retries that uses other calls, and shares the directories that have been listed. */
+    /**
+     * Returns a tree that sends its requests through {@code others} and retries only briefly. Both trees share one set
+     * of known directories.
+     */
     public V3Tree through(V3Calls others) {
         return new V3Tree(others, directories, Retries.brief(others.scheduler()), top, permissionsChanged);
     }
@@ -135,8 +138,8 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
         if (since > 0 && readable.size() > 1) {
-            // Ranges are watched independently, so the last event of one range is not a safe resume point for the
-            // others.
+            // Reject resuming a watch on several ranges. Each range is watched independently, so resuming after the
+            // last event of one range could skip events of another.
             throw GrpcErrors.rejected(
                     Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",

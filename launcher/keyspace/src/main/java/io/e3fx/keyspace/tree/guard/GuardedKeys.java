@@ -96,9 +96,11 @@ final class GuardedKeys extends ForwardingReads {
     }
 
     /**
-     * Returns the paths whose neighbors the guard samples. An {@linkplain TreePath#own own key} has neighbors both
-     * inside its directory and beside it. The first key is always treated as an own key too, because a search can find
-     * an own key that no listing has shown.
+     * Returns the paths whose sibling keys the guard samples for Kubernetes data.
+     *
+     * <p>A key that has the same name as a directory (an {@linkplain TreePath#own own key}) gives two paths: one inside
+     * that directory and one beside it. The first written key always gives both, because it may come from a search, and
+     * its directory may never have been listed.
      */
     private List<TreePath> places(List<Write> writes) {
         List<TreePath> paths = writes.stream()

@@ -22,9 +22,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 /**
- * Blocks writes to keys once a value shows that Kubernetes uses the cluster. Inspects a sample of the keyspace, the
- * values from the watch and from point reads, and the neighbors of a key before it is written. Does not apply to
- * maintenance or accounts. Thread-safe.
+ * Blocks key writes once it has seen a value that Kubernetes stored. It looks for such values in a sample of the
+ * keyspace, in watch events, in single-key reads, and among the neighbors of a key that is about to be written.
+ * Maintenance and changes to users and roles are not blocked. Thread-safe.
  */
 public final class KubernetesGuard {
 
@@ -145,7 +145,10 @@ public final class KubernetesGuard {
         return sampler.isEmpty() ? keys : new GuardedKeys(keys, this, false);
     }
 
-    /** Returns the parent directory of each key in the request, because the key may be the start of a range. */
+    /**
+     * Returns the parent directory of each key in the request. The guard checks the whole directory, because a key may
+     * be the start of a range.
+     */
     private static List<TreePath> directoriesNamedIn(RawRequest request) {
         List<TreePath> directories = new ArrayList<>();
         REQUEST_KEY

@@ -12,7 +12,10 @@ import tools.jackson.core.json.JsonFactory;
 /** Recognizes the values that the Kubernetes API server writes, without decoding them. */
 final class KubernetesValues {
 
-    /** The magic bytes, and the tag of the field that names the kind. */
+    /**
+     * The start of a Kubernetes protobuf value: the magic bytes, then the tag of the field that holds the object's
+     * kind.
+     */
     private static final Bytes PROTOBUF_START = Bytes.of("k8s\0\n");
 
     private static final Bytes JSON_START = Bytes.of("{\"");

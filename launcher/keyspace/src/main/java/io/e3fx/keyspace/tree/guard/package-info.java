@@ -1,4 +1,4 @@
-/** Protects the data of Kubernetes from writes. */
+/** Protects Kubernetes data from writes. */
 @NullMarked
 package io.e3fx.keyspace.tree.guard;
 

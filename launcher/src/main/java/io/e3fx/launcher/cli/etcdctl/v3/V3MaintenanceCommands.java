@@ -7,7 +7,7 @@ import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.DefragmentRequest;
 
-/** {@code alarm} and {@code defrag}. */
+/** Implements etcdctl's {@code alarm} and {@code defrag} commands. */
 final class V3MaintenanceCommands {
 
     private V3MaintenanceCommands() {}
@@ -27,7 +27,7 @@ final class V3MaintenanceCommands {
             disarmed.addAllAlarms(session.send(V3Method.ALARM, request).getAlarmsList());
         }
         if (session.output().format() == V3Output.Format.JSON) {
-            disarmed.clearHeader(); // etcdctl omits the header here too.
+            disarmed.clearHeader(); // As in etcdctl, the JSON output has no header.
         }
         print(disarmed.build(), session.output());
     }

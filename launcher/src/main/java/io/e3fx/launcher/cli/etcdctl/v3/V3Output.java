@@ -107,7 +107,8 @@ final class V3Output {
     }
 
     /**
-     * Prints a response as {@code messageText} in the simple format, as its header in the fields format, or as JSON.
+     * Prints a response. The simple format prints {@code messageText}, the fields format prints the response header,
+     * and the JSON format prints the whole response.
      */
     void done(Message response, String messageText) throws V3CommandException {
         switch (format) {
@@ -168,7 +169,7 @@ final class V3Output {
                 .collect(Collectors.joining("|", "|", "|"));
     }
 
-    /** A message as Go's {@code json.Marshal} writes it: enums and 64-bit integers are numbers. */
+    /** Converts a message to JSON as Go's {@code json.Marshal} does: enums and 64-bit integers become JSON numbers. */
     static JsonObject toJson(Message message) {
         JsonObject json = JsonObject.EMPTY;
         for (Map.Entry<FieldDescriptor, Object> set : message.getAllFields().entrySet()) {

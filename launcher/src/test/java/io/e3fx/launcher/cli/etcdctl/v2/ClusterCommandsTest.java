@@ -9,7 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Covers what the comparison with etcdctl does not: unhealthy members, and intentional differences. */
+/**
+ * Tests the cases that the comparison tests against etcdctl omit: unhealthy members, and intentional differences from
+ * etcdctl.
+ */
 class ClusterCommandsTest {
 
     private static final String UNREACHABLE = "http://127.0.0.1:1";
@@ -89,7 +92,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void rejectsBackupWithAnyOptions() {
+    void rejectsBackupCommandRegardlessOfOptions() {
         CtlRun runResult = ctl("", "backup", "--data-dir", "a", "--backup-dir=b", "--with-v3");
 
         assertThat(runResult.status()).isEqualTo(1);

@@ -77,7 +77,7 @@ class ConnectionTest {
     }
 
     @Test
-    void rejectsDiscoveryAndSuggestsAlternative() {
+    void rejectsSrvDiscoveryAndSuggestsEndpointsOption() {
         String rejection = "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]\n";
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 

@@ -111,7 +111,7 @@ class CtlTest {
     }
 
     @Test
-    void getOfRootReportsEmptyKeyName() {
+    void getOfRootFailsWithEmptyKeyNameInMessage() {
         respond(200, "{\"action\":\"get\",\"node\":{\"dir\":true}}");
 
         assertThat(ctl("get", "/")).isEqualTo(new CtlRun(1, "", ": is a directory\n"));

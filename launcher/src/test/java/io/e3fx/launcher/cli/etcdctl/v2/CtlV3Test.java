@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the requests and output of ctl with ETCDCTL_API=3. The comparison with etcdctl covers every command. */
+/**
+ * Tests the requests and output of {@code e3fx ctl} with ETCDCTL_API=3. {@code EtcdctlV3ComparisonIT} also compares
+ * every command with the real etcdctl.
+ */
 class CtlV3Test {
 
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()

@@ -23,7 +23,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Serves only gRPC: records each request, and responds from a script, whatever the method. */
 public final class FakeGrpcMember implements AutoCloseable {
 
-    /** {@code method} is a name such as {@code KV/Put}. */
+    /**
+     * A call that this member has received.
+     *
+     * @param method a name such as {@code KV/Put}
+     */
     public record Call(String method, Optional<String> token, ByteString request) {}
 
     private record Response(Status status, List<Message> messages) {}

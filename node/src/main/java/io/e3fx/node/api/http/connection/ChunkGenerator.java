@@ -26,7 +26,10 @@ public final class ChunkGenerator extends HttpGenerator {
         nextChunkBytes = bytes;
     }
 
-    /** Jetty calls this again after each flush, with the content consumed, until the result is {@code DONE}. */
+    /**
+     * Generates the headers and chunk framing for one write. After each flush, Jetty calls this method again with the
+     * content already consumed, until it returns {@code DONE}.
+     */
     @Override
     public Result generateResponse(
             MetaData.@Nullable Response info,

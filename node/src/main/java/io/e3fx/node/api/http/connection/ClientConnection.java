@@ -44,7 +44,7 @@ public final class ClientConnection extends HttpConnection {
         if (wrapped.getFragment() != null) {
             return query + "#" + wrapped.getFragment();
         }
-        return query.isEmpty() ? "/" : query; // CONNECT has no query
+        return query.isEmpty() ? "/" : query; // Empty for CONNECT, whose target is not wrapped.
     }
 
     /** The generator that writes the response; empty over HTTP/2. */
@@ -68,8 +68,8 @@ public final class ClientConnection extends HttpConnection {
     }
 
     /**
-     * Wraps the request target. CONNECT, which is never served, gets a placeholder, because Jetty logs any target that
-     * is not a host and port. PRI is the HTTP/2 preface and is passed through.
+     * Wraps the request target as {@code /?TARGET}, with two exceptions. CONNECT, which is never served, gets a dummy
+     * host and port, because Jetty logs any other CONNECT target. PRI, the HTTP/2 preface, is left unchanged.
      */
     @Override
     protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {

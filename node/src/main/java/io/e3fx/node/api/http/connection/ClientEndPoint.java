@@ -88,7 +88,8 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
 
     /**
      * Reads from the socket. On HTTP/2, returns 0 without a system call if the previous read did not fill its buffer.
-     * Jetty keeps reading until it gets no bytes, but the selector reports new bytes anyway.
+     * This saves the final, empty read of Jetty's read loop. No bytes are missed, because the selector reports any that
+     * arrive later.
      */
     private int read(ByteBuffer buffer) throws IOException {
         if (isDrained) {

@@ -36,10 +36,12 @@ final class DisconnectWatch {
     private final Executor executor;
     private final Object lock = new Object();
 
-    /** The active probe; guarded by the lock. */
+    /** The read callback that is checking for a disconnect, or null if there is none. Guarded by the lock. */
     private @Nullable Probe probe;
 
-    /** The bytes that the probe has read ahead; guarded by the lock. */
+    /**
+     * The bytes that were read while checking for a disconnect, and that Jetty has yet to consume. Guarded by the lock.
+     */
     private byte[] ahead = NOTHING;
 
     DisconnectWatch(AbstractEndPoint endPoint, Reading reading, Executor executor) {
@@ -81,7 +83,8 @@ final class DisconnectWatch {
     }
 
     /**
-     * Wakes the reader if read-ahead bytes are available. Returns false if the end point must wait for input instead.
+     * Notifies Jetty's connection if bytes that were read ahead are waiting for it. Returns false if the end point must
+     * wait for input from the socket instead.
      */
     boolean wakesReader() {
         synchronized (lock) {
@@ -112,8 +115,8 @@ final class DisconnectWatch {
                     return;
                 }
                 if (readAhead()) {
-                    // Register while holding the lock. A registration after end() would displace the connection's own
-                    // read and close the connection.
+                    // Ask for more input while holding the lock, so that end() cannot run first. After end(), this
+                    // callback would displace Jetty's own read callback and close the connection.
                     endPoint.tryFillInterested(this);
                     return;
                 }

@@ -26,8 +26,8 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     private static final String BEARER = "Bearer ";
 
     /**
-     * The largest response that is sent as a single HTTP chunk; larger responses are split. A chunk starts with its
-     * length, and computing the length takes a second encoding pass.
+     * The largest streamed response that is sent as a single HTTP chunk. Larger responses are split, because a single
+     * chunk requires encoding the response twice: first to compute the chunk's length, then to send it.
      */
     private static final int MAX_ONE_CHUNK_BYTES = 4 << 20;
 

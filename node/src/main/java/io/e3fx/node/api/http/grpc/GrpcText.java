@@ -39,7 +39,9 @@ public final class GrpcText {
                 : Optional.empty();
     }
 
-    /** Parses the timeout of a gateway request, which may also have a sign and more digits. */
+    /**
+     * Parses the timeout of a gateway request. Unlike a gRPC timeout, it may have a sign and more than eight digits.
+     */
     public static Optional<Duration> gatewayTimeout(String text) {
         Matcher matcher = GATEWAY_TIMEOUT.matcher(text);
         if (!matcher.matches()) {

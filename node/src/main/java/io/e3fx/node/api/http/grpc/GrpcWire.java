@@ -81,8 +81,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     /**
-     * Never marks the write as last: Jetty (12.1.14) would send the trailers before the rest of a partially written
-     * message.
+     * Writes the messages without setting Jetty's {@code last} flag. With that flag, Jetty (12.1.14) would send the
+     * trailers before the rest of a partially written message.
      */
     @Override
     public void write(List<R> messages, Callback callback) {
@@ -100,8 +100,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
             CallWire.super.writeAndEnd(messages, status, callback);
         } finally {
             if (!writes.release()) {
-                // The socket buffer is full. Send a ping: any frame makes Jetty wait until the socket is writable, and
-                // the held bytes are then sent before the frame.
+                // The socket buffer is full, so some bytes are still unsent. Send a ping to flush them: Jetty waits
+                // until the socket is writable, and the unsent bytes go out ahead of the ping.
                 connection.getSession().ping(new PingFrame(false), Callback.NOOP);
             }
         }

@@ -14,7 +14,7 @@ public interface CallWire<Q, R> {
     /** See {@link Call#metadata}. */
     Optional<String> metadata(String name);
 
-    /** See {@link Call#certifiedUser}. */
+    /** Returns the user named by the client certificate; see {@link Call#certifiedUser}. */
     default Optional<String> certifiedUser() {
         return Optional.empty();
     }

@@ -26,17 +26,18 @@ public final class LazyMessage extends AbstractMessage {
     private final @Nullable ByteString encodedField;
 
     /**
-     * Adds a field to a message.
+     * Creates a message that consists of {@code base} plus one lazily encoded field.
      *
-     * @param base all other fields
-     * @param values messages or byte strings; exactly one if the field is not repeated
+     * @param base a message with all other fields
+     * @param values the field's messages or byte strings; exactly one if the field is not repeated
      */
     public LazyMessage(Message base, int fieldNumber, List<?> values) {
         this(base, fieldNumber, values, null);
     }
 
     /**
-     * Adds a field that many responses share, and that is therefore encoded once.
+     * Creates a message that consists of {@code base} plus a pre-encoded field. Many responses can share the field, so
+     * it is encoded only once.
      *
      * @param encodedField the serialized message that has only this field
      */

@@ -54,7 +54,6 @@ public final class Rpcs {
         return !byGatewayPath.isEmpty();
     }
 
-    /** Looks up a method by its gRPC path. */
     public Optional<Rpc<?, ?>> byPath(String path) {
         return Optional.ofNullable(byPath.get(path));
     }

@@ -33,7 +33,6 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
         }
     }
 
-    /** The protocols that a listener serves. */
     public enum Protocols {
         /** HTTP/1.1, and HTTP/2 with gRPC. */
         ALL,

@@ -12,8 +12,8 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Pings an HTTP/2 client that has sent nothing for a whole interval, and closes its connection if it stays silent, which ends its
- * watches and its waiting calls. Thread-safe.
+ * Pings an HTTP/2 client that has sent nothing for a whole keepalive interval. If the client stays silent, closes the
+ * connection, which cancels the client's watches and pending calls. Thread-safe.
  */
 final class KeepalivePings implements Connection.Listener {
     private final RpcLimits.Keepalive settings;

@@ -8,7 +8,7 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.util.Callback;
 
-/** Sends an error message to a client that uses plain HTTP on a TLS port. etcd just closes the connection. */
+/** Sends an error message to a client that uses plain HTTP on a TLS port, whereas etcd just closes the connection. */
 final class PlainHttpRejection extends DetectorConnectionFactory {
     private static final byte[] RESPONSE = """
             HTTP/1.1 400 Bad Request\r

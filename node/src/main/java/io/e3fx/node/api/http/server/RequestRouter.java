@@ -23,8 +23,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Routes each request: applies the web guard, adds CORS headers (recorded case cors), redirects non-canonical paths
- * (recorded case path-double-slash), then dispatches to the API that serves the path. Thread-safe and non-blocking.
+ * Routes each request: rejects it if {@code WebGuard} suspects a foreign web page, adds CORS headers, redirects a
+ * non-canonical path, and then dispatches to the API that serves the path. Thread-safe and non-blocking.
+ *
+ * <p>The recorded cases {@code cors} and {@code path-double-slash} show etcd's behaviour.
  */
 final class RequestRouter extends Handler.Abstract.NonBlocking {
     private final Set<String> corsOrigins;

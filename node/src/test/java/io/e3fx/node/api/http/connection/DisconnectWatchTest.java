@@ -54,8 +54,9 @@ class DisconnectWatchTest {
     }
 
     /**
-     * Provokes the race. Before a read callback is registered, this end point lets the response run until it finishes
-     * or blocks on a lock that the registering thread holds.
+     * An end point that makes a response race with the registration of a read callback. Before registering the
+     * callback, it lets the response thread run until that thread finishes or blocks on a lock of the registering
+     * thread.
      */
     private final class RacingEndPoint extends ByteArrayEndPoint {
         private boolean racesWithResponse;

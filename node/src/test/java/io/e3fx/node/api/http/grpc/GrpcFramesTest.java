@@ -37,7 +37,7 @@ class GrpcFramesTest {
     }
 
     @Test
-    void compressedMessageRequiresEncoding() {
+    void rejectsCompressedMessageWithoutDeclaredEncoding() {
         assertThat(frames(new byte[] {1, 0, 0, 0, 1, 7}).next())
                 .isEqualTo(rejected(StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
     }

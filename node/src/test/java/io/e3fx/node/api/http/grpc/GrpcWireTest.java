@@ -74,7 +74,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void deliversAsynchronousResponseAfterIdleTimeout() throws Exception {
+    void deliversResponseThatTakesLongerThanIdleTimeout() throws Exception {
         Duration idle = Duration.ofSeconds(1);
         try (EchoServer impatient = new EchoServer(1_000, idle);
                 GrpcClient patient = new GrpcClient(impatient.port())) {
@@ -92,7 +92,7 @@ class GrpcWireTest {
         }
     }
 
-    /** The response may come from the apply thread, which must not fail. */
+    /** Responding must not throw, because the caller may be Raft's apply thread, which must never fail. */
     @Test
     void respondingAfterShutdownDoesNotThrow() throws Exception {
         var call = new ListeningClient<>(client, GrpcClient.ONCE);
@@ -373,7 +373,7 @@ class GrpcWireTest {
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
                 call.cancel(); // Each cancellation sends a reset frame, which counts toward the rate limit.
             }
-            // The status depends on whether the client reads the GOAWAY frame before the connection is reset.
+            // Accept any error status. It depends on whether the client reads GOAWAY before the connection is reset.
             assertThat(kept.end().isOk())
                     .as("the stream that was not cancelled")
                     .isFalse();
@@ -389,7 +389,7 @@ class GrpcWireTest {
         assertThat(call.end().getCode()).isEqualTo(Code.UNAVAILABLE);
     }
 
-    /** Go clients use pings to estimate bandwidth. */
+    /** The server must not limit pings, because Go clients send many of them to estimate bandwidth. */
     @Test
     void acknowledgesAnyNumberOfPings() throws Exception {
         int pings = 5_000;
@@ -406,7 +406,7 @@ class GrpcWireTest {
                     }
                     out.flush();
                 } catch (IOException _) {
-                    // A write error makes the test fail later, because acknowledgements are missing.
+                    // Safe to ignore: the test fails below when the ping acknowledgements do not arrive.
                 }
             });
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));

@@ -115,7 +115,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
         }
     }
 
-    @SuppressWarnings("unchecked") // The request was produced by the method's own parser.
+    @SuppressWarnings("unchecked") // The cast is safe, because the RPC method's own parser produced the request.
     private void receive(Message request) {
         if (request.getSerializedSize() > limits.requestBytes()) {
             end(RpcLimits.tooLong(request.getSerializedSize(), limits.requestBytes()));

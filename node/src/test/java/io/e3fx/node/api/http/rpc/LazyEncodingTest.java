@@ -79,7 +79,7 @@ class LazyEncodingTest {
     }
 
     @Test
-    void sizeSaturatesAboveProtobufLimit() {
+    void serializedSizeIsCappedAtIntegerMaxValue() {
         KeyValue large = KeyValue.newBuilder()
                 .setValue(ByteString.copyFrom(new byte[1 << 20]))
                 .build();

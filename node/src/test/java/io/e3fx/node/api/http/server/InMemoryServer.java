@@ -113,7 +113,7 @@ public final class InMemoryServer implements AutoCloseable {
         LifeCycle.stop(server);
     }
 
-    /** The server's end of a connection, which parses what is written to it. */
+    /** The server's end of a connection. It parses the response that the server writes and passes it to the sink. */
     private final class Link extends ByteArrayEndPoint implements DisconnectNotifier, HttpParser.ResponseHandler {
         private final HttpParser parser = new HttpParser(this);
         private final Map<String, List<String>> headers = new HashMap<>();

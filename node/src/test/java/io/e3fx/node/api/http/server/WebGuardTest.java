@@ -126,7 +126,7 @@ final class WebGuardTest {
                 "host.docker.internal.evil.test",
                 "etcd1.example.com.evil.test"
             })
-    void loopbackRejectsUnknownDottedNames(String host) {
+    void loopbackListenerRejectsUnknownDomainNames(String host) {
         assertThat(check("GET", "Host: " + host)).isEqualTo(421);
         assertThat(guard(Set.of("*"), Set.of("*")).check("GET", "", headers("Host: " + host), Listener.OTHER))
                 .isEmpty();
@@ -148,7 +148,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void whitelistAppliesToHostOfAbsoluteTarget() {
+    void whitelistAppliesToHostInAbsoluteRequestUrl() {
         WebGuard open = guard(Set.of("*"), Set.of("*"));
         WebGuard closed = guard(Set.of("*"), Set.of("kv.test"));
         HttpFields headers = headers("Host: kv.test");
@@ -166,7 +166,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void loopbackAcceptsNonPublicHostNamesDespiteWhitelist() {
+    void loopbackListenerAcceptsNonPublicHostsMissingFromWhitelist() {
         WebGuard guard = guard(Set.of("*"), Set.of("kv.test"));
 
         assertThat(check(guard, "GET", "Host: 127.0.0.1:2379")).isEqualTo(PASSES);

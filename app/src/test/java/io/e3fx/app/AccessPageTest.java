@@ -75,7 +75,7 @@ class AccessPageTest extends KitWindow {
     private void openAsRoot(ConnectionSettings access) {
         cluster.addUser("bob", "/app/");
         cluster.enableAuth();
-        open(access.as(TestCluster.ROOT, Accounts.UNKNOWN));
+        open(access.withCredentials(TestCluster.ROOT, Accounts.UNKNOWN));
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
     }
 }

@@ -68,7 +68,7 @@ class ActivityBenchmark {
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void findsTheTenBusiestKeysWithoutHeapGrowth(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
-        try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing();
+        try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitReady();
                 V3Client client = new V3Client(Endpoint.parseList(etcd.url()), ClientOptions.defaults())) {
             robot.interact(() -> wiring.window()
                     .openRemote(ConnectionSettings.of(client.endpoints()).with(ApiVersion.V3)));

@@ -38,7 +38,8 @@ class AuthWindowTest extends KitWindow {
     @Test
     void promptsForSignInWhenV3PasswordIsRejected() {
         Credentials team = enableAuthWithUserTeam();
-        ConnectionSettings access = access(ApiVersion.V3).as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
+        ConnectionSettings access =
+                access(ApiVersion.V3).withCredentials(new Credentials("team", "outdated"), Accounts.UNKNOWN);
         signInWhenPrompted(access, team.password(), "Not signed in");
         driver.expect("its keys", () -> driver.isInTree("/team"));
     }
@@ -49,7 +50,7 @@ class AuthWindowTest extends KitWindow {
         cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"s3cret\"}");
         cluster.http("PUT", "/v2/auth/enable", "");
         signInWhenPrompted(
-                access(ApiVersion.V2).as(new Credentials("root", "wrong"), Accounts.UNKNOWN),
+                access(ApiVersion.V2).withCredentials(new Credentials("root", "wrong"), Accounts.UNKNOWN),
                 "s3cret",
                 "Permission denied. Live updates are paused.");
     }
@@ -76,7 +77,7 @@ class AuthWindowTest extends KitWindow {
     void disablesChangesWithoutWritePermission() {
         Credentials team = enableAuthWithUserTeam();
         cluster.grant("team", V3Permission.Type.READ, "/other/");
-        open(access(ApiVersion.V3).as(team, Accounts.UNKNOWN));
+        open(access(ApiVersion.V3).withCredentials(team, Accounts.UNKNOWN));
 
         driver.reveal("/other/secret");
         driver.expect("the value", () -> driver.value().equals("hidden"));

@@ -52,7 +52,7 @@ class AvailabilityWindowTest extends KitWindow {
     @Test
     void rejectedPasswordDisablesWrites() {
         cluster.enableAuth();
-        var access = access(ApiVersion.V3).as(new Credentials("root", "outdated"), Accounts.UNKNOWN);
+        var access = access(ApiVersion.V3).withCredentials(new Credentials("root", "outdated"), Accounts.UNKNOWN);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.advance(Duration.ofSeconds(5));
         driver.expect("the banner", () -> driver.showsPartly("Not signed in"));
@@ -68,7 +68,7 @@ class AvailabilityWindowTest extends KitWindow {
         Credentials reader = cluster.addUser("reader");
         cluster.grant("reader", V3Permission.Type.READ, "/app/");
         cluster.enableAuth();
-        open(access(ApiVersion.V3).as(reader, Accounts.UNKNOWN));
+        open(access(ApiVersion.V3).withCredentials(reader, Accounts.UNKNOWN));
         driver.reveal("/app/a");
         assertThat(enabledWrites()).isEmpty();
         expectRestore(false);
@@ -139,7 +139,7 @@ class AvailabilityWindowTest extends KitWindow {
                 kit.clock(),
                 Optional.of(new KeysOnlyProxy(kit.environment().network().orElseThrow())));
         driver.robot()
-                .interact(() -> wiring.window().openRemote(access(ApiVersion.V2).in(proxy)));
+                .interact(() -> wiring.window().openRemote(access(ApiVersion.V2).withEnvironment(proxy)));
         driver.advance(Duration.ofSeconds(20));
         driver.expect("no watch", () -> !driver.shows("Live"));
         assertThat(enabledWrites()).contains(AppCommand.NEW_KEY);

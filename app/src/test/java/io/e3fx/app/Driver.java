@@ -190,7 +190,7 @@ abstract class Driver {
 
     MenuItem menuItem(AppCommand command) {
         return menuItems().stream()
-                .filter(item -> Texts.load().get(command.text()).equals(item.getText()))
+                .filter(item -> Texts.load().get(command.textKey()).equals(item.getText()))
                 .findFirst()
                 .orElseThrow();
     }

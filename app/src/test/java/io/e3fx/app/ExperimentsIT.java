@@ -145,7 +145,7 @@ class ExperimentsIT {
 
         assertThat(all(complete(Experiment.SLOW_FOLLOWER), Observation.Request.class)
                         .getLast()
-                        .took())
+                        .latency())
                 .isGreaterThanOrEqualTo(Experiment.DELAY);
 
         List<String> ids = voterIds();
@@ -235,7 +235,7 @@ class ExperimentsIT {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         for (MemberLayout member : cluster.layout().members()) {
             try (AdminClient admin = new MemberAdmin(member, ClientLimits.defaults()).client()) {
-                assertThat(admin.faults().isNone()).as(member.name()).isTrue();
+                assertThat(admin.faults().hasNoActiveFaults()).as(member.name()).isTrue();
                 admin.barrier();
             }
         }

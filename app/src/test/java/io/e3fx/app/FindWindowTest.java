@@ -170,7 +170,7 @@ class FindWindowTest extends KitWindow {
         put("/app/one/below", "kept");
         driver.robot()
                 .interact(() ->
-                        driver.workspace().keys().reveal(TreePath.of("/app/one").own()));
+                        driver.workspace().keys().reveal(TreePath.of("/app/one").asOwnKey()));
         driver.settle();
         driver.choose(AppCommand.EXPORT);
         Path file = home.resolve("one.json");

@@ -48,7 +48,7 @@ class HistoryWindowTest extends KitWindow {
         driver.click("#revision-previous");
         driver.expect("before the key's change", () -> isAt(2) && driver.value().equals("first"));
         driver.expect("the marks", () -> rows().contains("a first changed since") && rows().contains("later +1"));
-        assertThat(driver.shows(Lease.name(lease))).isTrue();
+        assertThat(driver.shows(Lease.hexId(lease))).isTrue();
         assertThat(driver.count("#key-tree .ttl")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         run(AppCommand.COPY_VALUE);
@@ -461,7 +461,7 @@ class HistoryWindowTest extends KitWindow {
         Credentials ann = cluster.addUser("ann", "/app/mine/");
         Accounts accounts = cluster.otherClient(ApiVersion.V3).accounts().read();
         cluster.enableAuth();
-        open(access(ApiVersion.V3).as(ann, accounts));
+        open(access(ApiVersion.V3).withCredentials(ann, accounts));
         run(AppCommand.DELETED);
         driver.expect("her key", () -> driver.shows("Revision 4: 1 key\n/app/mine/a"));
         driver.click("#deleted-browse");

@@ -137,7 +137,9 @@ final class KitClusterControl implements ClusterControl {
                 faults.put(
                         name,
                         new InjectedFault(
-                                name, fault, clock.instant().plus(fault.kind().lasts() ? duration : Duration.ZERO)));
+                                name,
+                                fault,
+                                clock.instant().plus(fault.kind().hasDuration() ? duration : Duration.ZERO)));
                 events.accept(new ClusterEvent.Injected(name, ""));
             }
             case ClusterCommand.Heal(Optional<String> member) ->

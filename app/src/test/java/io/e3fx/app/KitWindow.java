@@ -80,7 +80,7 @@ abstract class KitWindow {
     final ConnectionSettings access(ApiVersion api) {
         return ConnectionSettings.of(Endpoint.parseList(cluster.url()))
                 .with(api)
-                .in(kit.environment());
+                .withEnvironment(kit.environment());
     }
 
     final void connect() {
@@ -92,7 +92,7 @@ abstract class KitWindow {
     }
 
     final void open(ConnectionSettings access) {
-        driver.robot().interact(() -> wiring.window().openRemote(access.in(kit.environment())));
+        driver.robot().interact(() -> wiring.window().openRemote(access.withEnvironment(kit.environment())));
         driver.expect("live", () -> driver.shows("Live"));
     }
 

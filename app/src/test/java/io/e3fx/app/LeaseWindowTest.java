@@ -137,7 +137,7 @@ class LeaseWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
         String id = FxExtension.onFx(
-                () -> leases().getSelectionModel().getSelectedItem().name());
+                () -> leases().getSelectionModel().getSelectedItem().hexId());
         putOn(id, "/session/one");
         driver.advance(LEASE_POLL);
         driver.expect("its key", () -> leaseKeys().equals(List.of("/session/one")));
@@ -217,7 +217,7 @@ class LeaseWindowTest extends KitWindow {
         long lease = cluster.grantLease(Duration.ofSeconds(50));
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.open("leases");
-        driver.click(Lease.name(lease));
+        driver.click(Lease.hexId(lease));
         assertThat(List.of("#leases-grant", "#leases-time", "#leases-keep", "#leases-revoke"))
                 .noneMatch(driver::isUsable);
         assertThat(driver.isUsable("#leases-copy")).isTrue();
@@ -242,7 +242,7 @@ class LeaseWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
         String id = FxExtension.onFx(
-                () -> leases().getSelectionModel().getSelectedItem().name());
+                () -> leases().getSelectionModel().getSelectedItem().hexId());
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
         driver.type("session/new");

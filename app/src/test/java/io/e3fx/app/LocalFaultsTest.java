@@ -255,7 +255,7 @@ class LocalFaultsTest extends KitWindow {
         BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
         BlockingQueue<ObservedCluster> seen = new LinkedBlockingQueue<>();
         try (Session session = new Session(
-                ConnectionSettings.of(List.of(cluster.member("m2").endpoint())).in(kit.environment()),
+                ConnectionSettings.of(List.of(cluster.member("m2").endpoint())).withEnvironment(kit.environment()),
                 updates::add,
                 seen::add,
                 _ -> {})) {
@@ -280,7 +280,10 @@ class LocalFaultsTest extends KitWindow {
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> updates) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
         Session session = new Session(
-                ConnectionSettings.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+                ConnectionSettings.of(List.of(named)).withEnvironment(kit.environment()),
+                updates::add,
+                _ -> {},
+                _ -> {});
         session.start();
         driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;

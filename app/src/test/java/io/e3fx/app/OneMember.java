@@ -126,7 +126,7 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** Waits until the member is ready. */
-    public OneMember awaitServing() throws InterruptedException {
+    public OneMember awaitReady() throws InterruptedException {
         long deadline = System.nanoTime() + START.toNanos();
         try (V2Client client = new V2Client(List.of(Endpoint.parse(url())), options())) {
             while (true) {

@@ -32,7 +32,7 @@ class RealEtcdProbesIT {
                         Optional.of(files.file("client.key"))),
                 "");
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
-        try (OneMember member = OneMember.ofEtcdWithoutV2(folder, files).awaitServing();
+        try (OneMember member = OneMember.ofEtcdWithoutV2(folder, files).awaitReady();
                 Session session = new Session(
                         new ConnectionSettings(
                                         Endpoint.parseList(member.url()),

@@ -61,7 +61,7 @@ class RealEtcdWindowIT {
     @BeforeAll
     static void startEtcd() throws IOException, InterruptedException {
         shared = OneMember.ofEtcdWithoutV2(sharedFolder);
-        shared.awaitServing();
+        shared.awaitReady();
     }
 
     @AfterAll
@@ -165,7 +165,7 @@ class RealEtcdWindowIT {
     void reclaimingSpaceClearsNospaceOnceTheKeysFit() throws Exception {
         member = OneMember.ofEtcdWithoutV2(
                 home.resolve("small"), "--quota-backend-bytes=140000", "--backend-batch-limit=1");
-        member.awaitServing();
+        member.awaitReady();
         put("/kept", "yes");
         connect();
         driver.open("overview");
@@ -214,7 +214,7 @@ class RealEtcdWindowIT {
      */
     @Test
     void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {
-        member = OneMember.ofEtcdWithoutV2(home.resolve("member")).awaitServing();
+        member = OneMember.ofEtcdWithoutV2(home.resolve("member")).awaitReady();
         Path snapshot = home.resolve("snapshot.db");
         etcdctl(ROOT, "put", "/k", "in the snapshot");
         etcdctl(ROOT, "user", "add", "root:r");
@@ -223,7 +223,7 @@ class RealEtcdWindowIT {
         etcdctl(ROOT, "snapshot", "save", snapshot.toString());
         ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(member.url()))
                 .with(ApiVersion.V3)
-                .as(new Credentials("root", "r"), Accounts.UNKNOWN);
+                .withCredentials(new Credentials("root", "r"), Accounts.UNKNOWN);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.requireLive(ApiVersion.V3);
         driver.reveal("/k");

@@ -192,7 +192,7 @@ class RemoteMembershipTest extends KitWindow {
     void explainsThatRootIsRequired() {
         Credentials alice = cluster.addUser("alice", "/");
         cluster.enableAuth();
-        open(access(ApiVersion.V3).as(alice, Accounts.UNKNOWN));
+        open(access(ApiVersion.V3).withCredentials(alice, Accounts.UNKNOWN));
         driver.open("overview");
         add("new", URL);
         confirm();

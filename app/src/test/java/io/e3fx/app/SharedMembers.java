@@ -30,7 +30,7 @@ public final class SharedMembers implements AutoCloseable {
             Path own = folder.resolve(kind.name());
             members.put(kind, kind == Kind.OURS ? OneMember.ofOursWith(own, "--bcrypt-cost=4") : OneMember.ofEtcd(own));
         }
-        return Endpoint.parseList(members.get(kind).awaitServing().url());
+        return Endpoint.parseList(members.get(kind).awaitReady().url());
     }
 
     @Override

@@ -51,7 +51,7 @@ class SnapshotWindowTest extends KitWindow {
         openSnapshot(backup);
         assertThat(driver.showsPartly("Revision 7 \u00b7 never compacted")).isTrue();
         assertThat(driver.showsPartly("5 keys")).isTrue();
-        browse(Lease.name(kept));
+        browse(Lease.hexId(kept));
         compareWithTheCluster();
 
         driver.reveal("/app");

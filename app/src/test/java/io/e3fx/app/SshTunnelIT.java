@@ -86,8 +86,8 @@ class SshTunnelIT {
                         Optional.of(files.file("client.key"))),
                 "");
         secure = OneMember.ofEtcdWithoutV2(folder.resolve("secure"), files);
-        secure.awaitServing();
-        plain.awaitServing();
+        secure.awaitReady();
+        plain.awaitReady();
     }
 
     @AfterAll
@@ -383,7 +383,7 @@ class SshTunnelIT {
 
     private ConnectionSettings access(String host, String url) {
         return new ConnectionSettings(Endpoint.parseList(url), Optional.empty(), Optional.of(tls), AddressMap.NONE)
-                .through(tunnels.to(new SshHost(host)));
+                .withTunnel(tunnels.to(new SshHost(host)));
     }
 
     private static ClusterClient client(ApiVersion api, String url, Tunnel tunnel) {

@@ -85,7 +85,7 @@ class TimelineBenchmark {
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void measuresTimelineUnderWriteLoad(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
-        try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
+        try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitReady()) {
             ConnectionSettings access =
                     ConnectionSettings.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
             robot.interact(() -> wiring.window().openRemote(access));

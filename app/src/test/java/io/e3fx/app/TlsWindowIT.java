@@ -59,7 +59,7 @@ class TlsWindowIT {
     void opensAKubernetesEtcdWithClientCertificates() throws Exception {
         Certificates certificates = Certificates.in(folder.resolve("pki"));
         member = OneMember.ofEtcdWithoutV2(folder.resolve("m"), certificates);
-        member.awaitServing();
+        member.awaitReady();
         List<String> curlOptions = new ArrayList<>();
         for (String option : List.of("cacert=ca.crt", "cert=client.crt", "key=client.key")) {
             String[] parts = option.split("=");
@@ -91,7 +91,7 @@ class TlsWindowIT {
     void reopensASavedConnectionAfterARestart() throws Exception {
         Certificates certificates = Certificates.in(folder.resolve("pki"));
         member = OneMember.ofOurs(folder.resolve("m"), certificates);
-        member.awaitServing();
+        member.awaitReady();
         showDialog();
         enter(certificates);
         driver.enter("#connection-name", "orders");

@@ -38,7 +38,9 @@ class V2LoginTest {
         Credentials root = new Credentials("root", "r");
         try (V2Client admin = new V2Client(endpoints, kit.options().withCredentials(root));
                 Session session = new Session(
-                        ConnectionSettings.of(endpoints).in(kit.environment()).as(root, Accounts.UNKNOWN),
+                        ConnectionSettings.of(endpoints)
+                                .withEnvironment(kit.environment())
+                                .withCredentials(root, Accounts.UNKNOWN),
                         updates::add,
                         views::add,
                         requests::add)) {

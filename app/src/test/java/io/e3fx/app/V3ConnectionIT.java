@@ -185,7 +185,7 @@ class V3ConnectionIT {
     /** Watches {@code /a} from revision 2 through a proxy, which is the only route to the member. */
     private CuttableProxy watchThroughProxy() throws Exception {
         CuttableProxy proxy = closeLater(new CuttableProxy());
-        member = closeLater(OneMember.ofEtcd(folder, proxy.port())).awaitServing();
+        member = closeLater(OneMember.ofEtcd(folder, proxy.port())).awaitReady();
         etcdctlFlags.add("--endpoints=" + member.url());
         proxy.connect(member.port());
         etcdctl("put /a/k v");
@@ -229,7 +229,7 @@ class V3ConnectionIT {
     @Test
     void certificateUserSeesOnlyPermittedKeys() throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
-        member = closeLater(OneMember.ofEtcdWithoutV2(folder, files)).awaitServing();
+        member = closeLater(OneMember.ofEtcdWithoutV2(folder, files)).awaitReady();
         etcdctlFlags.addAll(List.of(
                 "--endpoints=" + member.url(),
                 "--cacert=" + files.file("ca.crt"),
@@ -250,7 +250,7 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyWith(TreePath.ROOT.prefix()))
+        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyWithPrefix(TreePath.ROOT.prefix()))
                 .isFalse();
     }
 
@@ -262,7 +262,7 @@ class V3ConnectionIT {
     }
 
     private void start(String... flags) throws Exception {
-        member = closeLater(OneMember.ofEtcdWithoutV2(folder, flags)).awaitServing();
+        member = closeLater(OneMember.ofEtcdWithoutV2(folder, flags)).awaitReady();
         etcdctlFlags.add("--endpoints=" + member.url());
     }
 
@@ -296,7 +296,7 @@ class V3ConnectionIT {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // List the root first, as the Refresh command does.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
-        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().readBounds(), _ -> {}).keys().stream()
                 .map(KeyNode::path)
                 .sorted()
                 .map(TreePath::toString)

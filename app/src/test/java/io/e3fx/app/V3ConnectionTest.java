@@ -65,7 +65,7 @@ class V3ConnectionTest {
         Endpoint voter = cluster.endpoints().getFirst();
         ConnectionSettings access = ConnectionSettings.of(
                         List.of(cluster.addLearner().endpoint(), voter))
-                .in(kit.environment())
+                .withEnvironment(kit.environment())
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);
         Session session = open(access);
@@ -140,9 +140,9 @@ class V3ConnectionTest {
         assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
         assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
         assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(TreePath::of))
-                .allMatch(path -> writable.containsAnyWith(path.prefix()));
+                .allMatch(path -> writable.containsAnyWithPrefix(path.prefix()));
         assertThat(Stream.of("/c", "/a/k").map(TreePath::of))
-                .noneMatch(path -> writable.containsAnyWith(path.prefix()));
+                .noneMatch(path -> writable.containsAnyWithPrefix(path.prefix()));
 
         apply(new AccountChange.Disable());
         assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
@@ -212,7 +212,8 @@ class V3ConnectionTest {
     @Test
     void watchOfUnreadableStartDirectoryReportsPermissionDenied() throws Exception {
         enableAuth();
-        open(access().as(new Credentials("u", PASSWORD), Accounts.UNKNOWN).startingAt(TreePath.of("/b")))
+        open(access().withCredentials(new Credentials("u", PASSWORD), Accounts.UNKNOWN)
+                        .startingAt(TreePath.of("/b")))
                 .start();
 
         assertThat(next(WatchUpdate.Stale.class).failure().reason()).isEqualTo(Reason.PERMISSION_DENIED);
@@ -241,7 +242,7 @@ class V3ConnectionTest {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // List the root first, as the Refresh command does.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
-        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
+        return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().readBounds(), _ -> {}).keys().stream()
                 .map(KeyNode::path)
                 .sorted()
                 .map(TreePath::toString)
@@ -275,12 +276,15 @@ class V3ConnectionTest {
     }
 
     private ConnectionSettings access() {
-        return ConnectionSettings.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3);
+        return ConnectionSettings.of(cluster.endpoints())
+                .withEnvironment(kit.environment())
+                .with(ApiVersion.V3);
     }
 
     private Session openAs(String password) throws Exception {
         enableAuth();
-        open(access().as(new Credentials("u", password), Accounts.UNKNOWN)).start();
+        open(access().withCredentials(new Credentials("u", password), Accounts.UNKNOWN))
+                .start();
         kit.clock().settle();
         return opened;
     }

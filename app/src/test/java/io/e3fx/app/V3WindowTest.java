@@ -476,7 +476,7 @@ class V3WindowTest extends KitWindow {
         put("/k", "in the snapshot");
         cluster.enableAuth();
         var backup = cluster.state();
-        open(access(ApiVersion.V3).as(TestCluster.ROOT, Accounts.UNKNOWN));
+        open(access(ApiVersion.V3).withCredentials(TestCluster.ROOT, Accounts.UNKNOWN));
         driver.reveal("/k");
         type("lost");
         driver.click("#save");

@@ -87,7 +87,7 @@ class WindowBenchmark {
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
-        member = OneMember.ofOurs(Files.createTempDirectory(home, "member")).awaitServing();
+        member = OneMember.ofOurs(Files.createTempDirectory(home, "member")).awaitReady();
     }
 
     @AfterEach
@@ -103,7 +103,7 @@ class WindowBenchmark {
     void measuresListingOfAMillionKeysOnRealEtcd() throws Exception {
         member.close();
         member = OneMember.ofEtcdWithoutV2(Files.createTempDirectory(home, "etcd"), "--max-txn-ops=1000")
-                .awaitServing();
+                .awaitReady();
         V3Client v3 = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
         client = v3;
         for (int first = 0; first < 1_000_000; first += 1_000) {

@@ -64,7 +64,7 @@ class WindowOnDisplay {
     @BeforeEach
     void attach(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
-        member = OneMember.ofOurs(home.resolve("member")).awaitServing();
+        member = OneMember.ofOurs(home.resolve("member")).awaitReady();
         driver.put(member.url() + "/v2/keys/from/key", "the value");
         driver.put(member.url() + "/v2/keys/to/other", "1");
         robot.interact(() -> wiring.window().openRemote(List.of(Endpoint.parse(member.url()))));

@@ -44,7 +44,7 @@ class WriteProbeIT {
     @Test
     void probeCommitsOnE3fx() throws Exception {
         try (OneMember member = OneMember.ofOurs(folder)) {
-            check(member.awaitServing());
+            check(member.awaitReady());
         }
     }
 
@@ -52,7 +52,7 @@ class WriteProbeIT {
     void probeCommitsOnRealEtcd() throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed");
         try (OneMember member = OneMember.ofEtcd(folder)) {
-            check(member.awaitServing());
+            check(member.awaitReady());
         }
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteRuleTest {
 
-    private static final ClientOptions READ_ONLY = ClientOptions.defaults().withWriting(() -> false);
+    private static final ClientOptions READ_ONLY = ClientOptions.defaults().withWriteRule(() -> false);
 
     private final Queue<String> received = new ConcurrentLinkedQueue<>();
     private HttpServer server;

@@ -40,10 +40,10 @@ final class AutoCompaction {
      *
      * @param nanos the current time of the monotonic clock
      */
-    OptionalLong due(V3Store store, long quotaBytes, long nanos) {
+    OptionalLong dueRevision(V3Store store, long quotaBytes, long nanos) {
         Keyspace keyspace = store.keyspace();
         long compacted = keyspace.compactedRevision();
-        oldRevision = tooOld(retention, keyspace, nanos);
+        oldRevision = retentionCutoff(retention, keyspace, nanos);
         // To free space, compact half of the revisions, which needs no scan of the history. Later calls repeat this
         // until enough space is free.
         long due = dependsOnSize() && fillsQuota(store, quotaBytes)
@@ -57,7 +57,7 @@ final class AutoCompaction {
         return retention instanceof Retention.WithinQuota;
     }
 
-    private long tooOld(Retention rule, Keyspace keyspace, long nanos) {
+    private long retentionCutoff(Retention rule, Keyspace keyspace, long nanos) {
         long revision = keyspace.revision();
         long compacted = keyspace.compactedRevision();
         return switch (rule) {
@@ -65,7 +65,7 @@ final class AutoCompaction {
             case Retention.Revisions(long count) ->
                 revision - compacted - count > count / SLACK_DIVISOR ? revision - count : compacted;
             case Retention.Period(Duration length) -> newestBefore(length.toNanos(), new Sample(nanos, revision));
-            case Retention.WithinQuota(Retention atMost) -> tooOld(atMost, keyspace, nanos);
+            case Retention.WithinQuota(Retention atMost) -> retentionCutoff(atMost, keyspace, nanos);
         };
     }
 

@@ -76,7 +76,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         if (info.membership().removed().contains(id)) {
             throw new RemovedException();
         }
-        if (info.membership().member(id).flatMap(ClusterMember::data).isPresent()
+        if (info.membership().member(id).flatMap(ClusterMember::dataId).isPresent()
                 || info.seenDataIds().containsKey(id)) {
             throw new IOException(
                     "member " + id + " has already been bootstrapped: its votes are recorded in another data directory,"
@@ -102,15 +102,15 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 .orElseThrow(
                         () -> new IOException("cannot fetch cluster info from peer urls: could not retrieve cluster"
                                 + " information from the given URLs"));
-        MemberId id = matched(newest.membership(), name, initial);
+        MemberId id = matchMemberId(newest.membership(), name, initial);
         checkIsNew(newest, id);
         Identity identity = new Identity(name, newest.initialMembers(), Optional.of(id), data, 0);
         return new DataFolder.BootstrapResult(identity, Optional.of(ClusterInfoCodec.encode(newest)));
     }
 
     /** Returns this member's ID, after checking that {@code initial} lists exactly the cluster's members. */
-    private static MemberId matched(Membership membership, String name, SortedMap<String, List<MemberUrl>> initial)
-            throws IOException {
+    private static MemberId matchMemberId(
+            Membership membership, String name, SortedMap<String, List<MemberUrl>> initial) throws IOException {
         if (membership.members().size() != initial.size()) {
             throw invalid(membership, "member count is unequal");
         }

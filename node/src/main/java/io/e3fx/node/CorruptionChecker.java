@@ -121,7 +121,7 @@ final class CorruptionChecker implements AutoCloseable {
      * if they differ. Blocks.
      */
     void checkCurrentRevision() {
-        if (leads()) {
+        if (isLeader()) {
             State state = consensus.applied().state();
             raiseAlarms(compare(state, state.v3().revision()));
         }
@@ -134,7 +134,7 @@ final class CorruptionChecker implements AutoCloseable {
     void checkCompaction() {
         State state = consensus.applied().state();
         long compactedRevision = state.v3().keyspace().compactedRevision();
-        if (leads() && compactedRevision > checkedCompactedRevision) {
+        if (isLeader() && compactedRevision > checkedCompactedRevision) {
             MemberHashes hashes = compare(state, compactedRevision);
             raiseAlarms(hashes);
             if (hashes.agree() && hashes.isComplete()) {
@@ -143,7 +143,7 @@ final class CorruptionChecker implements AutoCloseable {
         }
     }
 
-    private boolean leads() {
+    private boolean isLeader() {
         return consensus.leadership().role() == Leadership.Role.LEADER;
     }
 

@@ -87,8 +87,8 @@ public final class Main {
             shutdown.node = Node.start(config, commandLine, shutdown, Main::notifyServiceManager);
             switch (config.operation().standardInput()) {
                 case NodeConfig.StandardInput.Ignored _ -> {}
-                case NodeConfig.StandardInput.ExitOnClose(Optional<Path> unless) ->
-                    Thread.ofPlatform().daemon().name("standard-input").start(() -> exitWithOwner(unless));
+                case NodeConfig.StandardInput.ExitOnClose(Optional<Path> detachMarker) ->
+                    Thread.ofPlatform().daemon().name("standard-input").start(() -> exitWithOwner(detachMarker));
             }
         } catch (RemovedException e) {
             // Exit with status 0, as etcd does, so that a service manager does not restart the removed member.
@@ -117,9 +117,9 @@ public final class Main {
         Runtime.getRuntime().halt(FAILED);
     }
 
-    private static void exitWithOwner(Optional<Path> unless) {
+    private static void exitWithOwner(Optional<Path> detachMarker) {
         try {
-            OwnerWatch.await(System.in, unless, OwnerWatch.INTERVAL);
+            OwnerWatch.await(System.in, detachMarker, OwnerWatch.INTERVAL);
             System.exit(STOPPED);
         } catch (InterruptedException e) {
             // This should not happen, because no other code has a reference to this thread.

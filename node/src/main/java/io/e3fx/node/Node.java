@@ -152,7 +152,7 @@ final class Node implements AutoCloseable {
         SavedReadCounts reads = closeOnStop(SavedReadCounts.open(folder.counters(), clock));
         MemberCounters stats = reads.stats();
         WatchHub hub = new WatchHub(WatchLimits.DEFAULT, initialState.v2().store());
-        StoreFeed feed = new StoreFeed(settings.timing().request());
+        StoreFeed feed = new StoreFeed(settings.timing().requestTimeout());
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         RaftConsensus consensus = closeOnStop(new RaftConsensus(
@@ -170,7 +170,7 @@ final class Node implements AutoCloseable {
         consensus.start();
         log.info("listening for peers on {}", config.urls().listenPeer());
 
-        Readiness readiness = new Readiness(settings.timing().request());
+        Readiness readiness = new Readiness(settings.timing().requestTimeout());
         ServedMember member = new ServedMember(
                 new ServedMember.Self(identity.memberId(), identity.name(), startedAt, commandLine),
                 consensus,
@@ -200,7 +200,7 @@ final class Node implements AutoCloseable {
                 identity.memberId(),
                 identity.name(),
                 apiSettings.advertisedClientUrls(),
-                identity.data(),
+                identity.dataId(),
                 heap.keyCapacityBytes(),
                 startedAt);
         Runnable serve = () -> {
@@ -268,7 +268,7 @@ final class Node implements AutoCloseable {
         V3Limits limits = new V3Limits(
                 v3.maxTxnOps(),
                 maxRequestBytes,
-                V3Limits.leaseSeconds(config.cluster().electionTimeout()),
+                V3Limits.minLeaseTtlSeconds(config.cluster().electionTimeout()),
                 config.cluster().maxLearners());
         WatchSettings watching = new WatchSettings(
                 v3.progressInterval(), Durations.times(config.cluster().electionTimeout(), 3));
@@ -309,8 +309,8 @@ final class Node implements AutoCloseable {
         return new RaftSettings(
                 new RaftSettings.Self(
                         new Origin(identity.memberId(), identity.incarnation()),
-                        identity.data(),
-                        identity.joined().isPresent() ? RaftSettings.Entry.JOINED : RaftSettings.Entry.INITIAL),
+                        identity.dataId(),
+                        identity.joinedMemberId().isPresent() ? RaftSettings.Entry.JOINED : RaftSettings.Entry.INITIAL),
                 new RaftSettings.Cluster(
                         identity.initialMembers(),
                         switch (config.cluster().reconfiguration()) {

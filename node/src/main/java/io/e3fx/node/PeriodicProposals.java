@@ -144,7 +144,7 @@ final class PeriodicProposals implements AutoCloseable {
                 var _ = ticker.schedule(this::fastTick, FAST_TICK.toMillis(), TimeUnit.MILLISECONDS);
             }
             if (leadership.role() == Leadership.Role.LEADER && proposed.isDone()) {
-                lead(consensus.applied().state(), clock.instant());
+                tickAsLeader(consensus.applied().state(), clock.instant());
             }
         } catch (RejectedExecutionException e) {
             log.debug("closed during a tick", e);
@@ -159,7 +159,7 @@ final class PeriodicProposals implements AutoCloseable {
         tick();
     }
 
-    private void lead(State state, Instant now) {
+    private void tickAsLeader(State state, Instant now) {
         if (state.clusterVersion().isEmpty()) {
             proposed = consensus.propose(new Command.DecideClusterVersion(CLUSTER_VERSION, now));
         } else if (state.v2()

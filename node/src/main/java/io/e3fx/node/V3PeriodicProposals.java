@@ -27,7 +27,7 @@ final class V3PeriodicProposals {
     private final LongSupplier nanoTime;
     private final Quota quota;
     private final AutoCompaction compaction;
-    private final Runnable leases;
+    private final Runnable leaseTick;
 
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
     private long seenRevision;
@@ -43,7 +43,7 @@ final class V3PeriodicProposals {
     /**
      * Creates an instance that is idle until the first {@link #tick}.
      *
-     * @param leases proposes the lease expirations and checkpoints that are due
+     * @param leaseTick proposes the lease expirations and checkpoints that are due
      */
     V3PeriodicProposals(
             Consensus consensus,
@@ -51,13 +51,13 @@ final class V3PeriodicProposals {
             LongSupplier nanoTime,
             Quota quota,
             AutoCompaction compaction,
-            Runnable leases) {
+            Runnable leaseTick) {
         this.consensus = consensus;
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.quota = quota;
         this.compaction = compaction;
-        this.leases = leases;
+        this.leaseTick = leaseTick;
     }
 
     /**
@@ -71,12 +71,12 @@ final class V3PeriodicProposals {
         if (state.format() == DataFormat.ONE) {
             return false;
         }
-        leases.run();
+        leaseTick.run();
         Keyspace keyspace = state.v3().keyspace();
         long nanos = nanoTime.getAsLong();
-        OptionalLong old = compaction.due(state.v3(), state.v3QuotaBytes(), nanos);
+        OptionalLong compactRevision = compaction.dueRevision(state.v3(), state.v3QuotaBytes(), nanos);
         if (proposed.isDone()) {
-            next(state, role, old).ifPresent(command -> proposed = consensus.propose(command));
+            next(state, role, compactRevision).ifPresent(command -> proposed = consensus.propose(command));
         }
         if (keyspace.revision() != seenRevision) {
             seenRevision = keyspace.revision();
@@ -86,15 +86,15 @@ final class V3PeriodicProposals {
         return role == Leadership.Role.LEADER && (isGrowing || keyspace.needsSweep());
     }
 
-    private Optional<Command<?>> next(State state, Leadership.Role role, OptionalLong old) {
+    private Optional<Command<?>> next(State state, Leadership.Role role, OptionalLong compactRevision) {
         if (state.v3().spaceQuota().quota(quota.member()) != quota.bytes()) {
             return Optional.of(v3(new V3Request.SetQuota(quota.member(), quota.bytes())));
         }
         if (role != Leadership.Role.LEADER) {
             return Optional.empty();
         }
-        if (old.isPresent()) {
-            return Optional.of(v3(new V3Request.Compact(old.getAsLong())));
+        if (compactRevision.isPresent()) {
+            return Optional.of(v3(new V3Request.Compact(compactRevision.getAsLong())));
         }
         // Propose a no-op, because each applied batch frees part of the compacted history.
         return state.v3().keyspace().needsSweep()

@@ -55,7 +55,7 @@ class AutoCompactionTest {
         V3Store store = V3Store.EMPTY;
         for (int i = 0; i < 1_000; i++) {
             store = put(store, "one").swept(1_000);
-            OptionalLong due = compaction.due(store, QUOTA, 0);
+            OptionalLong due = compaction.dueRevision(store, QUOTA, 0);
             if (due.isPresent()) {
                 store = store.apply(new V3Request.Compact(due.getAsLong())).next();
             }
@@ -71,7 +71,8 @@ class AutoCompactionTest {
             store = put(store, "key" + i);
         }
 
-        assertThat(new AutoCompaction(new Retention.WithinQuota(new Retention.Everything())).due(store, QUOTA, 0))
+        assertThat(new AutoCompaction(new Retention.WithinQuota(new Retention.Everything()))
+                        .dueRevision(store, QUOTA, 0))
                 .isEmpty();
     }
 
@@ -82,6 +83,6 @@ class AutoCompactionTest {
 
     private static OptionalLong due(AutoCompaction compaction, long revision, long compactedRevision, long nanos) {
         Keyspace keyspace = Keyspace.restored(List.of(), List.of(), revision, compactedRevision, 0);
-        return compaction.due(new V3Store(keyspace, V3Leases.NONE, SpaceQuota.FREE), QUOTA, nanos);
+        return compaction.dueRevision(new V3Store(keyspace, V3Leases.NONE, SpaceQuota.FREE), QUOTA, nanos);
     }
 }

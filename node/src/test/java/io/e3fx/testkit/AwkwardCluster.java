@@ -170,7 +170,7 @@ public enum AwkwardCluster {
     public static final class Fixture {
         private final TestKit kit;
         private final TestCluster cluster;
-        private final List<TestMember> entered;
+        private final List<TestMember> endpointMembers;
         private final List<TestMember> usableVoters;
         private final List<KeyRange> permitted = new ArrayList<>();
         private final List<Runnable> lateFaults = new ArrayList<>();
@@ -180,7 +180,7 @@ public enum AwkwardCluster {
         private Fixture(TestKit kit, TestCluster cluster) {
             this.kit = kit;
             this.cluster = cluster;
-            entered = new ArrayList<>(cluster.members());
+            endpointMembers = new ArrayList<>(cluster.members());
             usableVoters = new ArrayList<>(cluster.members());
         }
 
@@ -194,7 +194,7 @@ public enum AwkwardCluster {
 
         /** The addresses that the user enters. */
         public List<Endpoint> endpoints() {
-            return entered.stream().map(TestMember::endpoint).toList();
+            return endpointMembers.stream().map(TestMember::endpoint).toList();
         }
 
         /** Returns the restricted user's credentials, or empty if authentication is disabled. */
@@ -231,14 +231,14 @@ public enum AwkwardCluster {
         }
 
         private void addLearner() {
-            entered.addFirst(cluster.addLearner());
+            endpointMembers.addFirst(cluster.addLearner());
         }
 
         /** Moves all members away from their advertised ports. The user knows only the first member's new port. */
         private void mapPorts() {
             cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
-            entered.subList(1, entered.size()).clear();
-            usableVoters.retainAll(entered);
+            endpointMembers.subList(1, endpointMembers.size()).clear();
+            usableVoters.retainAll(endpointMembers);
         }
 
         /**

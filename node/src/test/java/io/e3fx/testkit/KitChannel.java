@@ -110,7 +110,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             roundtrip.toMember(() -> {
                 if (first.method().startsWith("Hash")) {
                     // A member computes hashes on a separate thread, which the scheduler must wait for.
-                    kit.clock().include(executed);
+                    kit.clock().track(executed);
                 }
                 call.send(requests, start.idleTimeout().isPositive());
                 roundtrip.onEnd(call::cancel);

@@ -9,7 +9,7 @@ import io.e3fx.node.api.v3.V3Limits;
  */
 public record MemberFlags(boolean servesV2, int maxTxnOps, long quotaBytes, EtcdRelease version) {
 
-    public static final MemberFlags DEFAULT = new MemberFlags(true, V3Limits.DEFAULT.txnOps(), 0, EtcdRelease.V3_5);
+    public static final MemberFlags DEFAULT = new MemberFlags(true, V3Limits.DEFAULT.maxTxnOps(), 0, EtcdRelease.V3_5);
 
     public static final MemberFlags ETCD_3_7 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_7);
 

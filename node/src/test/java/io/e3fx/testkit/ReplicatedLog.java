@@ -286,8 +286,8 @@ final class ReplicatedLog implements Consensus {
         }
 
         @Override
-        public CompletableFuture<Optional<Duration>> remaining(long lease) {
-            return quorum().thenCompose(_ -> lessor.remaining(lease));
+        public CompletableFuture<Optional<Duration>> remainingTtl(long lease) {
+            return quorum().thenCompose(_ -> lessor.remainingTtl(lease));
         }
     }
 }

@@ -63,11 +63,11 @@ public final class TestKit implements AutoCloseable {
 
     /** Returns the default options for a client that uses this kit's network and clock. */
     public ClientOptions options() {
-        return ClientOptions.defaults().in(environment);
+        return ClientOptions.defaults().withEnvironment(environment);
     }
 
     ClientOptions unobservedOptions() {
-        return ClientOptions.defaults().in(new Environment(clock, Optional.of(new KitNetwork(false))));
+        return ClientOptions.defaults().withEnvironment(new Environment(clock, Optional.of(new KitNetwork(false))));
     }
 
     Optional<TestMember> listeningAt(Endpoint endpoint) {

@@ -66,7 +66,8 @@ public final class TestMember {
         var member = new ServedMember(self, replica, replica, stats, readiness, clock, clock.threads("password"));
         MemberFlags flags = cluster.flags();
         V3Limits usual = V3Limits.DEFAULT;
-        var limits = new V3Limits(flags.maxTxnOps(), usual.requestBytes(), usual.leaseSeconds(), usual.learners());
+        var limits = new V3Limits(
+                flags.maxTxnOps(), usual.maxRequestBytes(), usual.minLeaseTtlSeconds(), usual.maxLearners());
         var auth = new AuthSettings(AuthSettings.DEFAULT.simpleTokenTtl(), TestCluster.BCRYPT_COST, Optional.empty());
         server = new InMemoryServer(
                 new ApiSettings(List.of(), List.of(), ApiSettings.Access.DEFAULT),

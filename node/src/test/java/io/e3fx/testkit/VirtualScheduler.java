@@ -155,7 +155,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
      * @param drain returns when the loop has run all queued tasks
      * @return an executor that posts to the loop until the test ends
      */
-    public Executor include(Executor loop, Runnable drain) {
+    public Executor track(Executor loop, Runnable drain) {
         flush = drain;
         return task -> {
             activity.incrementAndGet();
@@ -168,7 +168,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /** Makes {@link #settle} wait for work on a thread that this scheduler did not create. */
-    void include(CompletableFuture<?> work) {
+    void track(CompletableFuture<?> work) {
         foreignWork.add(work);
         var _ = work.whenComplete((_, _) -> {
             activity.incrementAndGet();

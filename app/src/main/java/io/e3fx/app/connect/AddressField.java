@@ -21,7 +21,7 @@ public final class AddressField extends CustomTextField {
     @Override
     public void paste() {
         String text = clipboard();
-        if (EtcdctlOptions.areIn(text)) {
+        if (EtcdctlOptions.isCommand(text)) {
             onCommand.accept(text);
         } else {
             super.paste();

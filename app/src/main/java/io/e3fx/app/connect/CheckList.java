@@ -52,7 +52,7 @@ final class CheckList extends VBox {
     private HBox done(CheckStep step, CheckResult.Step what) {
         return switch (what) {
             case CheckResult.Step.Passed passed ->
-                row(step, Icon.CHECK, "step-done", passed.fact(), time(passed.duration()));
+                row(step, Icon.CHECK, "step-done", passed.detail(), time(passed.duration()));
             case CheckResult.Step.Warned warned ->
                 row(step, Icon.WARNING, "step-warned", findings.describe(warned.finding()), time(warned.duration()));
             case CheckResult.Step.Failed failed ->
@@ -72,11 +72,11 @@ final class CheckList extends VBox {
         StackPane picture = new StackPane(new IconView(icon));
         picture.setAlignment(Pos.TOP_CENTER);
         picture.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        Label name = Nodes.rigid(Nodes.label(title, "step-title"));
+        Label name = Nodes.unshrinkable(Nodes.label(title, "step-title"));
         Label words = Nodes.paragraph(details, "step-details");
         words.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(words, Priority.ALWAYS);
-        Label duration = Nodes.rigid(Nodes.label(time, "step-details"));
+        Label duration = Nodes.unshrinkable(Nodes.label(time, "step-details"));
         HBox row = new HBox(picture, name, words, duration);
         row.setAlignment(Pos.TOP_LEFT);
         row.getStyleClass().addAll("step", "check-step", state);

@@ -28,7 +28,7 @@ public final class ConnectDialog extends RequestDialog {
     private final ConnectFields fields;
     private final CheckList list;
     private final Button cancelCheck;
-    private final Button anyway;
+    private final Button openAnyway;
     private final Button useAddresses;
     private final MenuButton saved = new MenuButton();
 
@@ -57,11 +57,11 @@ public final class ConnectDialog extends RequestDialog {
         list = new CheckList(texts, new FindingText(texts, failureMessages));
         Controls ui = new Controls(texts, "check");
         cancelCheck = ui.button("cancel", Icon.STOP, model::cancel);
-        anyway = ui.button("anyway", Icon.CONNECT, this::openAnyway);
+        openAnyway = ui.button("anyway", Icon.CONNECT, this::openAnyway);
         useAddresses = ui.id("use-addresses", ui.button("useAddresses", Icon.LINK, this::useAddresses));
         Nodes.show(new Controls(texts, "connection").named("choose", saved, Styles.SMALL), false);
         addButton(texts.get("connection.save"), this::save).setId("connection-save");
-        append(fields, list, Nodes.row("connect-row", saved, cancelCheck, useAddresses, anyway));
+        append(fields, list, Nodes.row("connect-row", saved, cancelCheck, useAddresses, openAnyway));
         // On a short screen, scroll the fields instead of clipping their last line.
         content().setMinHeight(VBox.USE_PREF_SIZE);
         addStyleClass("connect-dialog");
@@ -103,7 +103,7 @@ public final class ConnectDialog extends RequestDialog {
 
     public void showAndCheck(Connection connection) {
         show(connection);
-        if (!EtcdctlOptions.areIn(connection.form().addresses())) {
+        if (!EtcdctlOptions.isCommand(connection.form().addresses())) {
             send();
         }
     }
@@ -126,7 +126,7 @@ public final class ConnectDialog extends RequestDialog {
      * command must not be used as an address, because it may contain a password.
      */
     private boolean pasteIfCommand(Connection typed) {
-        boolean isCommand = EtcdctlOptions.areIn(typed.form().addresses());
+        boolean isCommand = EtcdctlOptions.isCommand(typed.form().addresses());
         if (isCommand) {
             paste(typed.form().addresses());
         }
@@ -178,7 +178,7 @@ public final class ConnectDialog extends RequestDialog {
         list.show(model.resultProperty().get(), isChecking, model.usesTunnel());
         Nodes.show(list, (isChecking || isDone) && !fields.isExpanded());
         Nodes.show(cancelCheck, isChecking);
-        Nodes.show(anyway, model.accessIgnoringFindings().isPresent());
+        Nodes.show(openAnyway, model.accessIgnoringFindings().isPresent());
         Nodes.show(useAddresses, isDone && model.suggestedMapping().isPresent());
         var error = model.fieldErrorProperty().get();
         error.ifPresent(wrong -> fields.setExpanded(

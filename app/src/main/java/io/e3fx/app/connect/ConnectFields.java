@@ -48,7 +48,7 @@ final class ConnectFields extends VBox {
     private final PathField certificate;
     private final PathField key;
     private final PasswordField keyPassword = new PasswordField();
-    private final CheckBox unchecked = new CheckBox();
+    private final CheckBox skipTlsVerify = new CheckBox();
     private final TextField ssh = new TextField();
     private final TextField command = new TextField();
     private final TextField metrics = new TextField();
@@ -104,7 +104,7 @@ final class ConnectFields extends VBox {
                 RequestDialog.field(ui.text("certificate"), certificate),
                 RequestDialog.field(ui.text("key"), key),
                 row(ui.field("key.password", keyPassword), ui.field("metrics", metrics)),
-                ui.named("unchecked", unchecked),
+                ui.named("unchecked", skipTlsVerify),
                 ui.field("command", command),
                 ui.field("mapping", mapping),
                 note("mapping.remark"));
@@ -180,19 +180,19 @@ final class ConnectFields extends VBox {
                 Option.ENDPOINTS,
                 address,
                 Option.CACERT,
-                ca.typed(),
+                ca.textField(),
                 Option.CERT,
-                certificate.typed(),
+                certificate.textField(),
                 Option.KEY,
-                key.typed(),
+                key.textField(),
                 Option.USER,
                 user,
                 Option.PASSWORD,
                 password);
-        if (options.containsKey(Option.ENDPOINTS) || EtcdctlOptions.areIn(address.getText())) {
+        if (options.containsKey(Option.ENDPOINTS) || EtcdctlOptions.isCommand(address.getText())) {
             inputs.values().forEach(TextField::clear);
             List.of(keyPassword, metrics).forEach(TextField::clear);
-            unchecked.setSelected(false);
+            skipTlsVerify.setSelected(false);
             api.setValue(Optional.empty());
         }
         inputs.forEach((option, input) -> input.setText(options.getOrDefault(option, input.getText())));
@@ -202,7 +202,7 @@ final class ConnectFields extends VBox {
             useRemoteFiles();
         }
         Optional.ofNullable(options.get(Option.SKIP_VERIFY))
-                .ifPresent(value -> unchecked.setSelected(value.matches("(?i)1|t|true")));
+                .ifPresent(value -> skipTlsVerify.setSelected(value.matches("(?i)1|t|true")));
         Optional.ofNullable(options.get(Option.API))
                 .ifPresent(value -> api.setValue(Optional.of(value.equals("2") ? ApiVersion.V2 : ApiVersion.V3)));
         setExpanded(true);
@@ -223,11 +223,11 @@ final class ConnectFields extends VBox {
         metrics.setText(form.metrics());
         location.setValue(form.files().location());
         password.setText(form.password());
-        ca.typed().setText(form.files().ca());
-        certificate.typed().setText(form.files().certificate());
-        key.typed().setText(form.files().key());
+        ca.textField().setText(form.files().ca());
+        certificate.textField().setText(form.files().certificate());
+        key.textField().setText(form.files().key());
         keyPassword.setText(form.files().password());
-        unchecked.setSelected(form.files().check() == TlsFiles.Check.OFF);
+        skipTlsVerify.setSelected(form.files().check() == TlsFiles.Check.OFF);
         mapping.setText(form.mapping());
         start.setText(form.start());
         separator.setValue(form.separator());
@@ -249,11 +249,11 @@ final class ConnectFields extends VBox {
                         user.getText(),
                         password.getText(),
                         new ConnectForm.Files(
-                                ca.typed().getText(),
-                                certificate.typed().getText(),
-                                key.typed().getText(),
+                                ca.textField().getText(),
+                                certificate.textField().getText(),
+                                key.textField().getText(),
                                 keyPassword.getText(),
-                                unchecked.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
+                                skipTlsVerify.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
                                 location.getValue()),
                         mapping.getText(),
                         start.getText(),
@@ -302,7 +302,7 @@ final class ConnectFields extends VBox {
 
     private static VBox narrow(ComboBox<?> choice) {
         choice.setMaxWidth(Double.MAX_VALUE);
-        return Nodes.rigid(RequestDialog.field(choice.getAccessibleText(), choice));
+        return Nodes.unshrinkable(RequestDialog.field(choice.getAccessibleText(), choice));
     }
 
     private PathField file(String text) {

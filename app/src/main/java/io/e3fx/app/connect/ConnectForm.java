@@ -155,7 +155,7 @@ public record ConnectForm(
     }
 
     /** Returns a copy with the given passwords for the user and the private key. */
-    ConnectForm with(String userPassword, String keyPassword) {
+    ConnectForm withPasswords(String userPassword, String keyPassword) {
         return new ConnectForm(
                 addresses,
                 user,
@@ -188,7 +188,7 @@ public record ConnectForm(
                 throw new InvalidFieldException(Field.TWO_TUNNELS, "");
             }
             ConnectionSettings access = parse(TlsFiles.Source.LOCAL);
-            return access.through(tunnels.to(TunnelCommand.parse(command, access.endpoints())));
+            return access.withTunnel(tunnels.to(TunnelCommand.parse(command, access.endpoints())));
         }
         if (ssh.isEmpty()) {
             return access();
@@ -202,13 +202,13 @@ public record ConnectForm(
                 .distinct()
                 .toList();
         if (files.location() == Location.LOCAL || paths.isEmpty()) {
-            return parse(TlsFiles.Source.LOCAL).through(tunnels.to(new SshHost(ssh)));
+            return parse(TlsFiles.Source.LOCAL).withTunnel(tunnels.to(new SshHost(ssh)));
         }
         RemoteFiles remote = new RemoteFiles(paths, files.location() == Location.SUDO);
         ProcessTunnel tunnel = tunnels.to(new Route.Ssh(new SshHost(ssh), remote));
         try (var _ = tunnel.hold()) {
             TunnelException.check(tunnel.open());
-            return parse(file -> tunnel.file(remotePath(file.toString()))).through(tunnel);
+            return parse(file -> tunnel.file(remotePath(file.toString()))).withTunnel(tunnel);
         }
     }
 
@@ -259,7 +259,7 @@ public record ConnectForm(
     }
 
     /** Formats an address mapping as lines of {@code advertised = reachable}. */
-    static String lines(Map<Endpoint, Endpoint> reachable) {
+    static String formatMapping(Map<Endpoint, Endpoint> reachable) {
         StringBuilder lines = new StringBuilder();
         reachable.forEach((advertised, here) ->
                 lines.append(advertised).append(" = ").append(here).append('\n'));

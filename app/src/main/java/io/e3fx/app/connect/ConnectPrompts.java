@@ -36,8 +36,8 @@ public final class ConnectPrompts {
                 .paragraph(texts.get("connection.ask." + reason, form.withTunnel(form.addresses())))
                 .input(texts.get("connect.password"), password)
                 .ask(
-                        () -> connection.with(
-                                form.with(password.getText(), form.files().password())),
+                        () -> connection.with(form.withPasswords(
+                                password.getText(), form.files().password())),
                         closed);
     }
 
@@ -65,7 +65,7 @@ public final class ConnectPrompts {
         Form form = new Form(owner, Icon.WARNING, texts, "connections.commands", commands.size());
         commands.forEach(command -> form.add(Nodes.paragraph("$ " + command, "dialog-path")));
         form.widen();
-        form.explicit().cautious().confirm(allowed);
+        form.withoutDefaultButton().focusingCancel().confirm(allowed);
     }
 
     /** Returns a handler that shows each SSH prompt above the window, or above the window's open dialog. */
@@ -98,7 +98,7 @@ public final class ConnectPrompts {
             hostKey.setPrefRowCount(5);
             Form form = new Form(owner, Icon.WARNING, texts, "ssh.hostKey", prompt.host());
             form.widen();
-            form.explicit().input(ui.text("hostKey"), hostKey).ask(() -> SshPrompt.YES, replied);
+            form.withoutDefaultButton().input(ui.text("hostKey"), hostKey).ask(() -> SshPrompt.YES, replied);
             return form;
         }
         PasswordField secret = ui.id("secret", new PasswordField());

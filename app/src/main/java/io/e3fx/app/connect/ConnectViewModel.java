@@ -67,8 +67,8 @@ public final class ConnectViewModel implements AutoCloseable {
         return fieldError.getReadOnlyProperty();
     }
 
-    /** Starts a check, and calls {@code usable} if it passes without warnings. */
-    public void check(ConnectForm form, Consumer<? super ConnectionSettings> usable) {
+    /** Starts a check, and calls {@code onUsable} if it passes without warnings. */
+    public void check(ConnectForm form, Consumer<? super ConnectionSettings> onUsable) {
         cancel();
         int runId = ++run;
         usesTunnel = !form.ssh().isEmpty() || !form.command().isEmpty();
@@ -76,7 +76,7 @@ public final class ConnectViewModel implements AutoCloseable {
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
         phase.set(Phase.CHECKING);
-        running = background.runInterruptibly(() -> checkNow(form, runId), outcome -> finish(outcome, usable));
+        running = background.runInterruptibly(() -> checkNow(form, runId), outcome -> finish(outcome, onUsable));
     }
 
     /** Whether the last check has a tunnel step. */
@@ -109,7 +109,7 @@ public final class ConnectViewModel implements AutoCloseable {
                 .step(CheckStep.MEMBERS)
                 .flatMap(step -> step instanceof CheckResult.Step.Warned warned
                                 && warned.finding() instanceof ConnectionFinding.MembersUnreachable found
-                        ? Optional.of(lines(found))
+                        ? Optional.of(formatMapping(found))
                         : Optional.empty());
     }
 
@@ -124,7 +124,7 @@ public final class ConnectViewModel implements AutoCloseable {
     private Outcome checkNow(ConnectForm form, int runId) throws InterruptedException {
         long startNanos = environment.scheduler().nanoTime();
         try {
-            ConnectionSettings access = form.access(tunnels).in(environment);
+            ConnectionSettings access = form.access(tunnels).withEnvironment(environment);
             Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, runId));
             return new Outcome(
                     Optional.of(access),
@@ -148,7 +148,7 @@ public final class ConnectViewModel implements AutoCloseable {
         }
     }
 
-    private void finish(Outcome outcome, Consumer<? super ConnectionSettings> usable) {
+    private void finish(Outcome outcome, Consumer<? super ConnectionSettings> onUsable) {
         checked = outcome.access()
                 .map(access -> outcome.result().api().map(access::with).orElse(access));
         if (outcome.result().step(CheckStep.SSH).orElse(null) instanceof CheckResult.Step.Passed) {
@@ -161,7 +161,7 @@ public final class ConnectViewModel implements AutoCloseable {
         boolean isClean = outcome.result().isUsable()
                 && outcome.result().steps().values().stream().noneMatch(step -> isWarning(outcome.result(), step));
         if (isClean) {
-            checked.ifPresent(usable);
+            checked.ifPresent(onUsable);
         }
     }
 
@@ -176,9 +176,9 @@ public final class ConnectViewModel implements AutoCloseable {
         return step instanceof CheckResult.Step.Warned && !isMemberListDenied;
     }
 
-    private static String lines(ConnectionFinding.MembersUnreachable found) {
+    private static String formatMapping(ConnectionFinding.MembersUnreachable found) {
         TreeMap<Endpoint, Endpoint> reachable = new TreeMap<>(java.util.Comparator.comparing(Endpoint::toString));
         found.members().forEach(member -> reachable.put(member.advertised(), member.suggested()));
-        return ConnectForm.lines(reachable);
+        return ConnectForm.formatMapping(reachable);
     }
 }

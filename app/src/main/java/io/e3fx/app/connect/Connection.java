@@ -81,7 +81,7 @@ public record Connection(
                 access.tls()
                         .map(tls -> ConnectForm.Files.of(tls.files(), location))
                         .orElseGet(ConnectForm.Files::none),
-                ConnectForm.lines(access.addresses().reachable()),
+                ConnectForm.formatMapping(access.addresses().reachable()),
                 typed.start().isRoot() ? "" : typed.start().toString(),
                 access.cautions(),
                 typed.separator(),
@@ -101,6 +101,6 @@ public record Connection(
 
     /** Returns a copy that is safe to store. */
     public Connection withoutPasswords() {
-        return with(form.with("", ""));
+        return with(form.withPasswords("", ""));
     }
 }

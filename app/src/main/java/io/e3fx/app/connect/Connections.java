@@ -76,10 +76,10 @@ public final class Connections {
     private static boolean areOneCluster(Connection v2, Connection v3) {
         return v2.api().equals(Optional.of(ApiVersion.V2))
                 && v3.api().equals(Optional.of(ApiVersion.V3))
-                && place(v2.form()).equals(place(v3.form()));
+                && clusterIdentity(v2.form()).equals(clusterIdentity(v3.form()));
     }
 
-    private static List<Object> place(ConnectForm form) {
+    private static List<Object> clusterIdentity(ConnectForm form) {
         return List.of(
                 form.addresses(),
                 form.ssh(),

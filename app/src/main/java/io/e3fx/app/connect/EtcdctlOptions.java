@@ -55,7 +55,7 @@ public final class EtcdctlOptions {
     private EtcdctlOptions() {}
 
     /** Whether the text is meant for a shell, rather than being a list of addresses. */
-    public static boolean areIn(String text) {
+    public static boolean isCommand(String text) {
         return COMMAND_MARKER.matcher(text).find();
     }
 
@@ -102,10 +102,10 @@ public final class EtcdctlOptions {
                 readFlags(words.listIterator(i));
                 return;
             } else if (word.matches("([^=]*/)?ssh(\\.exe)?")
-                    && areIn(String.join(" ", words.subList(i, words.size())))) {
+                    && isCommand(String.join(" ", words.subList(i, words.size())))) {
                 readSsh(new ArrayDeque<>(words.subList(i + 1, words.size())));
                 return;
-            } else if (i > 0 && words.get(i - 1).matches("-\\w*c|alias") && areIn(word)) {
+            } else if (i > 0 && words.get(i - 1).matches("-\\w*c|alias") && isCommand(word)) {
                 readScript(words.get(i - 1).equals("alias") ? pair[pair.length - 1] : word);
             } else if (pair.length == 2 && word.startsWith("ETCDCTL_")) {
                 Option.named(pair[0].replace("ETCDCTL_", "").replace('_', '-').toLowerCase(Locale.ROOT))

@@ -16,7 +16,7 @@ public final class KeychainPasswords {
     /** Returns the form with its passwords filled in from the keychain. */
     public ConnectForm fill(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
-            return form.with(
+            return form.withPasswords(
                     form.user().isBlank() ? "" : find(keychain, user(form)).orElse(""),
                     form.files().certificate().isBlank()
                             ? ""

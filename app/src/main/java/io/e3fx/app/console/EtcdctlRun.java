@@ -123,8 +123,8 @@ record EtcdctlRun(
         return RawRequest.parse("POST", method.gatewayPath(), Optional.of(MessageJson.text(request)));
     }
 
-    private String text(String name, Object... facts) {
-        return page.text("run." + name, facts);
+    private String text(String name, Object... arguments) {
+        return page.text("run." + name, arguments);
     }
 
     private final class Connection implements V3Connection {
@@ -164,7 +164,7 @@ record EtcdctlRun(
             }
             try {
                 A response = (need().isEmpty() ? calls.send(method.asRead(), request) : write(method, request)).value();
-                if (CommandCalls.isCut(response)) {
+                if (CommandCalls.isTruncated(response)) {
                     remarks.add(text("limited", CommandCalls.MAX_KEYS));
                 }
                 return response;
@@ -187,7 +187,7 @@ record EtcdctlRun(
             page.cluster().kubernetesGuard().check(raw);
             Reply<A> reply = keys.run(raw, () -> calls.send(method, request), CommandCalls::raw);
             if (JournaledKeys.isWrittenByV3(raw, CommandCalls.raw(reply))) {
-                remarks.add(text(keys.isUndoable(keys.number()) ? "undoable" : "noUndo"));
+                remarks.add(text(keys.isUndoable(keys.entryNumber()) ? "undoable" : "noUndo"));
             }
             return reply;
         }

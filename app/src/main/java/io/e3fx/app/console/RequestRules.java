@@ -60,7 +60,7 @@ record RequestRules(Page page, String name, String summary, RawRequest request, 
     private String deletion(CommandCalls calls, Message message) throws EtcdException, InterruptedException {
         try {
             long count = calls.countDeleted(message);
-            ReadBounds undo = JournalLimits.defaults().captured();
+            ReadBounds undo = JournalLimits.defaults().captureBounds();
             boolean isUndoable = !(message instanceof LeaseRevokeRequest) && count <= undo.maxNodes();
             return page.text(
                     "run.deletes",

@@ -216,7 +216,7 @@ final class RequestRunDialog extends RequestDialog {
                 .session()
                 .commandCalls()
                 .flatMap(_ -> CommandCalls.parse(next))
-                .filter(CommandCalls::isLimited)
+                .filter(CommandCalls::needsLimit)
                 .map(_ -> texts.get("run.note.LIMIT", CommandCalls.MAX_KEYS))
                 .stream();
         rules.rejection().ifPresentOrElse(notes::setText, () -> prepare(command, next, Stream.concat(remarks, limit)));
@@ -312,8 +312,8 @@ final class RequestRunDialog extends RequestDialog {
         showBody(body.substring(0, Math.min(body.length(), MAX_SHOWN_CHARS)), body.length() > MAX_SHOWN_CHARS);
     }
 
-    private void showBody(String body, boolean isCut) {
-        responseBody.setText(isCut ? body + "\n" + texts.get("run.cut") : body);
+    private void showBody(String body, boolean isTruncated) {
+        responseBody.setText(isTruncated ? body + "\n" + texts.get("run.cut") : body);
         Nodes.show(responseBody, true);
     }
 

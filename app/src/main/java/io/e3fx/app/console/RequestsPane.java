@@ -70,7 +70,7 @@ final class RequestsPane extends BorderPane {
         setCenter(table);
         model.filterProperty().bind(filter.textProperty());
         model.showsPollsProperty().bind(polls.selectedProperty());
-        model.watchedProperty().bind(Nodes.onScreen(this));
+        model.visibleProperty().bind(Nodes.onScreen(this));
         page.scope().watch(model.shownProperty(), table::setRows);
     }
 

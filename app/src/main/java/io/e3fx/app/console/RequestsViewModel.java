@@ -22,7 +22,7 @@ public final class RequestsViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final BooleanProperty showsPolls = new SimpleBooleanProperty(false);
     private final BooleanProperty paused = new SimpleBooleanProperty(false);
-    private final BooleanProperty watched = new SimpleBooleanProperty(false);
+    private final BooleanProperty visible = new SimpleBooleanProperty(false);
     private final ReadOnlyObjectWrapper<List<LoggedRequest>> shown = new ReadOnlyObjectWrapper<>(List.of());
 
     /**
@@ -35,7 +35,7 @@ public final class RequestsViewModel {
         filter.subscribe(_ -> show());
         showsPolls.subscribe(_ -> show());
         paused.subscribe(_ -> show());
-        watched.subscribe(_ -> show());
+        visible.subscribe(_ -> show());
     }
 
     /** The requests that pass the filter, newest first. */
@@ -59,8 +59,8 @@ public final class RequestsViewModel {
     }
 
     /** Whether the pane is visible. Filtering and sorting are skipped while it is not. */
-    public BooleanProperty watchedProperty() {
-        return watched;
+    public BooleanProperty visibleProperty() {
+        return visible;
     }
 
     /** The name of the member that received the request. */
@@ -83,7 +83,7 @@ public final class RequestsViewModel {
     }
 
     private void show() {
-        if (paused.get() || !watched.get()) {
+        if (paused.get() || !visible.get()) {
             return;
         }
         String wanted = filter.get().strip().toLowerCase(Locale.ROOT);

@@ -28,9 +28,9 @@ public final class CurlParser {
         /**
          * A command that cannot be sent.
          *
-         * @param what the offending part of the command
+         * @param offendingPart the offending part of the command
          */
-        record Invalid(Reason reason, String what) implements Result {}
+        record Invalid(Reason reason, String offendingPart) implements Result {}
     }
 
     /** A part of the command that is ignored, because the request uses the tab's connection. */
@@ -104,7 +104,7 @@ public final class CurlParser {
     private final List<String> words;
     private final Set<Note> notes = EnumSet.noneOf(Note.class);
     private final List<String> data = new ArrayList<>();
-    private int at;
+    private int position;
     private Optional<String> method = Optional.empty();
     private Optional<String> url = Optional.empty();
     private boolean isGet;
@@ -139,8 +139,8 @@ public final class CurlParser {
     }
 
     private Result read() throws InvalidCommandException {
-        while (at < words.size()) {
-            String word = words.get(at++);
+        while (position < words.size()) {
+            String word = words.get(position++);
             if (word.startsWith("--") && word.length() > 2) {
                 option(word);
             } else if (word.startsWith("-") && word.length() > 1) {
@@ -160,7 +160,7 @@ public final class CurlParser {
                 flag(letter);
             } else {
                 if (i + 1 < word.length()) {
-                    words.add(at, word.substring(i + 1));
+                    words.add(position, word.substring(i + 1));
                 }
                 option("-" + letter);
                 return;
@@ -216,10 +216,10 @@ public final class CurlParser {
     }
 
     private String value(String name) throws InvalidCommandException {
-        if (at >= words.size()) {
+        if (position >= words.size()) {
             throw invalid(Reason.VALUE_MISSING, name);
         }
-        return words.get(at++);
+        return words.get(position++);
     }
 
     private void header(String header) {
@@ -296,8 +296,8 @@ public final class CurlParser {
         }
     }
 
-    private static InvalidCommandException invalid(Reason reason, String what) {
-        return new InvalidCommandException(new Result.Invalid(reason, what));
+    private static InvalidCommandException invalid(Reason reason, String offendingPart) {
+        return new InvalidCommandException(new Result.Invalid(reason, offendingPart));
     }
 
     /** Aborts parsing. */

@@ -145,9 +145,9 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
 
     private static Operation get(JsonObject range) {
         List<String> options = new ArrayList<>();
-        addIf(options, range.is("keys_only"), "--keys-only");
-        addIf(options, range.is("count_only"), "--count-only");
-        addIf(options, range.is("serializable"), "--consistency=s");
+        addIf(options, range.isTrue("keys_only"), "--keys-only");
+        addIf(options, range.isTrue("count_only"), "--count-only");
+        addIf(options, range.isTrue("serializable"), "--consistency=s");
         addNumber(options, "--limit=", range.number("limit"));
         addNumber(options, "--rev=", range.number("revision"));
         return new Operation("get", options, range(options, range));
@@ -157,10 +157,11 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         List<String> options = new ArrayList<>();
         long lease = put.number("lease");
         addIf(options, lease != 0, "--lease=" + (lease < 0 ? LEASE_MARK : hex(lease)));
-        addIf(options, put.is("ignore_lease"), "--ignore-lease");
-        addIf(options, put.is("ignore_value"), "--ignore-value");
+        addIf(options, put.isTrue("ignore_lease"), "--ignore-lease");
+        addIf(options, put.isTrue("ignore_value"), "--ignore-value");
         byte[] key = put.bytes("key");
-        return new Operation("put", options, put.is("ignore_value") ? List.of(key) : List.of(key, put.bytes("value")));
+        return new Operation(
+                "put", options, put.isTrue("ignore_value") ? List.of(key) : List.of(key, put.bytes("value")));
     }
 
     private static Operation delete(JsonObject range) {

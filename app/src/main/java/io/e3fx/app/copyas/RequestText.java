@@ -69,7 +69,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     public String curl(RawRequest request) {
-        return forItsHost(curlCommand(request));
+        return forTargetShell(curlCommand(request));
     }
 
     private String curlCommand(RawRequest plain) {
@@ -104,7 +104,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     public String httpie(RawRequest request) {
-        return forItsHost(httpieLine(request));
+        return forTargetShell(httpieLine(request));
     }
 
     private String httpieLine(RawRequest plain) {
@@ -148,7 +148,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
 
     /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
     public Optional<String> etcdctl(RawRequest request) {
-        return etcdctlLine(request).map(this::forItsHost);
+        return etcdctlLine(request).map(this::forTargetShell);
     }
 
     private Optional<String> etcdctlLine(RawRequest request) {
@@ -175,7 +175,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 });
     }
 
-    private String forItsHost(String posix) {
+    private String forTargetShell(String posix) {
         String files = tlsFiles("", "", "").isEmpty() ? "" : ", with the paths of the TLS files there";
         return ssh.map(host -> "# Run on the SSH host " + host + files + "\n" + posix)
                 .orElseGet(() -> NativeSyntax.of(posix, OperatingSystem.current()));

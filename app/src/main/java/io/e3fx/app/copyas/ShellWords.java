@@ -41,7 +41,7 @@ public final class ShellWords {
     private boolean isRedirected;
     private boolean isFileNext;
     private boolean isList;
-    private int at;
+    private int position;
 
     private ShellWords(String line) {
         this(line, OperatingSystem.current());
@@ -74,10 +74,10 @@ public final class ShellWords {
     }
 
     Command split(boolean isOneLine) throws UnsupportedSyntaxException {
-        while (at < line.length() && !isPipe() && !(isOneLine && reachesLineEnd())) {
-            char c = line.charAt(at++);
+        while (position < line.length() && !isPipe() && !(isOneLine && reachesLineEnd())) {
+            char c = line.charAt(position++);
             switch (c) {
-                case ' ', '\t', '\n', '\r' -> end();
+                case ' ', '\t', '\n', '\r' -> endWord();
                 case '\'' -> singleQuotes();
                 case '"' -> doubleQuotes();
                 case '\\' -> backslash();
@@ -90,22 +90,22 @@ public final class ShellWords {
                 }
             }
         }
-        end();
-        return new Command(words, isRedirected, line.substring(at));
+        endWord();
+        return new Command(words, isRedirected, line.substring(position));
     }
 
     private boolean reachesLineEnd() {
-        if (!isInWord && line.charAt(at) == '#') {
-            at = (line + '\n').indexOf('\n', at);
+        if (!isInWord && line.charAt(position) == '#') {
+            position = (line + '\n').indexOf('\n', position);
             return true;
         }
-        return line.charAt(at) == '\n'
-                || line.startsWith("<<", at)
-                || (isList && (line.charAt(at) == ';' || line.startsWith("&&", at)));
+        return line.charAt(position) == '\n'
+                || line.startsWith("<<", position)
+                || (isList && (line.charAt(position) == ';' || line.startsWith("&&", position)));
     }
 
     private boolean isPipe() {
-        boolean isPipe = line.charAt(at) == '|' && !line.startsWith("||", at);
+        boolean isPipe = line.charAt(position) == '|' && !line.startsWith("||", position);
         isRedirected |= isPipe;
         return isPipe;
     }
@@ -116,40 +116,40 @@ public final class ShellWords {
             word.setLength(0);
             isInWord = false;
         }
-        end();
-        while (at < line.length() && (line.charAt(at) == '>' || line.charAt(at) == '&')) {
-            at++;
+        endWord();
+        while (position < line.length() && (line.charAt(position) == '>' || line.charAt(position) == '&')) {
+            position++;
         }
         isRedirected = true;
         isFileNext = true;
     }
 
     private boolean isInsideWord() {
-        return isInWord && at < line.length() && " \t\r\n&|;>".indexOf(line.charAt(at)) < 0;
+        return isInWord && position < line.length() && " \t\r\n&|;>".indexOf(line.charAt(position)) < 0;
     }
 
     private void singleQuotes() throws UnsupportedSyntaxException {
-        int end = line.indexOf('\'', at);
+        int end = line.indexOf('\'', position);
         if (end < 0) {
             throw new UnsupportedSyntaxException("'");
         }
         isInWord = true;
-        word.append(line, at, end);
-        at = end + 1;
+        word.append(line, position, end);
+        position = end + 1;
     }
 
     private void doubleQuotes() throws UnsupportedSyntaxException {
         isInWord = true;
-        while (at < line.length()) {
-            char c = line.charAt(at++);
+        while (position < line.length()) {
+            char c = line.charAt(position++);
             if (c == '"') {
                 return;
             }
             if (c == '$' || c == '`') {
                 throw new UnsupportedSyntaxException(String.valueOf(c));
             }
-            if (c == '\\' && at < line.length()) {
-                char next = line.charAt(at++);
+            if (c == '\\' && position < line.length()) {
+                char next = line.charAt(position++);
                 if (ESCAPED_IN_DOUBLE_QUOTES.indexOf(next) >= 0) {
                     word.append(next);
                 } else if (next != '\n') {
@@ -164,20 +164,20 @@ public final class ShellWords {
 
     /** Handles an escape or a line continuation, skipping a pasted shell prompt on the next line. */
     private void backslash() {
-        if (at >= line.length()) {
+        if (position >= line.length()) {
             return;
         }
-        if (line.startsWith("\r\n", at)) {
-            at++;
+        if (line.startsWith("\r\n", position)) {
+            position++;
         }
-        char next = line.charAt(at++);
+        char next = line.charAt(position++);
         if (os.isWindows() && (Character.isLetterOrDigit(next) || "._-".indexOf(next) >= 0)) {
             add('\\');
         }
         if (next != '\n') {
             add(next);
-        } else if (line.startsWith(NEXT_PROMPT, at)) {
-            at += NEXT_PROMPT.length();
+        } else if (line.startsWith(NEXT_PROMPT, position)) {
+            position += NEXT_PROMPT.length();
         }
     }
 
@@ -186,7 +186,7 @@ public final class ShellWords {
         word.append(c);
     }
 
-    private void end() {
+    private void endWord() {
         if (isInWord) {
             if (!isFileNext) {
                 words.add(word.toString());

@@ -29,7 +29,7 @@ public enum ByteEncoding {
     }
 
     /** Decodes the text, ignoring whitespace; absent if it is malformed. */
-    public Optional<Bytes> value(String typed) {
+    public Optional<Bytes> decode(String typed) {
         String digits = typed.replaceAll("\\s+", "");
         try {
             return Optional.of(Bytes.of(

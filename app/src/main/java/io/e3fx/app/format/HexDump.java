@@ -29,7 +29,7 @@ public final class HexDump {
                     .append(line)
                     .repeat(" ", 3 * BYTES_PER_LINE - line.length());
             for (int offset = at; offset < to; offset++) {
-                out.append(letter(bytes[offset]));
+                out.append(printableChar(bytes[offset]));
             }
             out.append('\n');
         }
@@ -39,7 +39,7 @@ public final class HexDump {
         return out.toString();
     }
 
-    private static char letter(byte value) {
+    private static char printableChar(byte value) {
         return value >= ' ' && value < 127 ? (char) value : '.';
     }
 }

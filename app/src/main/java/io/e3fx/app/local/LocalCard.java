@@ -44,11 +44,11 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final VBox steps = Nodes.column("steps");
     private final Banner banner = new Banner();
     private final Label leftRunning;
-    private final CheckBox keep;
+    private final CheckBox keepRunning;
     private final Button start;
-    private final Button choose;
+    private final Button newCluster;
     private final Button cancel;
-    private final Button forget;
+    private final Button closeButton;
     private final Button show;
     private final Button stop;
     private final FlowPane buttons = new FlowPane();
@@ -67,10 +67,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
         start = Nodes.button(
                 Icon.START, texts.get("local.start"), () -> model.start(open), Styles.ACCENT, "large-button");
         start.setId("start-local");
-        choose = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.create(), "large-button");
-        choose.setId("new-local");
+        newCluster = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.create(), "large-button");
+        newCluster.setId("new-local");
         cancel = Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop);
-        forget = Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::stop, "large-button");
+        closeButton = Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::stop, "large-button");
         show = Nodes.button(
                 Icon.CLUSTER,
                 texts.get("local.open"),
@@ -82,11 +82,11 @@ public final class LocalCard extends VBox implements AutoCloseable {
         cancel.setId("cancel-local");
         List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
         leftRunning = fact(Icon.INFO, texts.get("local.found"));
-        keep = new CheckBox(texts.get("local.keep"));
-        keep.setId("keep-running");
-        keep.setOnAction(_ -> {
+        keepRunning = new CheckBox(texts.get("local.keep"));
+        keepRunning.setId("keep-running");
+        keepRunning.setOnAction(_ -> {
             // Undo the click; the check mark follows the model once the change has succeeded.
-            keep.setSelected(model.keptRunningProperty().get());
+            keepRunning.setSelected(model.keptRunningProperty().get());
             model.toggleKeepRunning();
         });
 
@@ -103,8 +103,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
 
         steps.setId("start-steps");
 
-        VBox running = Nodes.column("choice-facts", leftRunning, keep);
-        buttons.getChildren().addAll(start, choose, show, stop, cancel, forget);
+        VBox running = Nodes.column("choice-facts", leftRunning, keepRunning);
+        buttons.getChildren().addAll(start, newCluster, show, stop, cancel, closeButton);
         buttons.getStyleClass().add("choice-buttons");
         buttons.setAlignment(Pos.CENTER_LEFT);
         getChildren()
@@ -123,7 +123,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
             int all = Math.max(now.size(), model.endpointsProperty().get().size());
             size.setText(texts.get("local.subtitle", all));
         }));
-        subscriptions.add(model.keptRunningProperty().subscribe(keep::setSelected));
+        subscriptions.add(model.keptRunningProperty().subscribe(keepRunning::setSelected));
         subscriptions.add(model.failureProperty().subscribe(_ -> show()));
         if (!model.isDefault()) {
             subscriptions.add(model.phaseProperty().subscribe((_, _) -> leave(others.back())));
@@ -179,12 +179,12 @@ public final class LocalCard extends VBox implements AutoCloseable {
         // The Start button stays in place during startup, so that Cancel does not appear under the pointer.
         Nodes.show(start, phase == LocalViewModel.Phase.STOPPED || phase == LocalViewModel.Phase.STARTING);
         start.setDisable(phase == LocalViewModel.Phase.STARTING);
-        Nodes.show(choose, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());
+        Nodes.show(newCluster, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());
         Nodes.show(cancel, phase == LocalViewModel.Phase.STARTING);
-        Nodes.show(forget, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
+        Nodes.show(closeButton, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
         Nodes.show(show, phase == LocalViewModel.Phase.RUNNING);
         Nodes.show(stop, phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPING);
-        Nodes.show(keep, phase == LocalViewModel.Phase.RUNNING);
+        Nodes.show(keepRunning, phase == LocalViewModel.Phase.RUNNING);
         Nodes.show(
                 leftRunning,
                 phase == LocalViewModel.Phase.RUNNING && model.originProperty().get() == ClusterControl.Origin.FOUND);

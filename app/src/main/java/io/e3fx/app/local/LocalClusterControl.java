@@ -154,7 +154,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             if (open.isPresent()) {
                 switch (lifetime) {
                     case DETACHED -> open.get().keepRunning();
-                    case STOPS_WITH_APP -> open.get().endWithOwner();
+                    case STOPS_WITH_APP -> open.get().stopWithOwner();
                 }
             }
             return Optional.empty();

@@ -64,7 +64,7 @@ final class LocalFaults {
             background.poll(read::get, () -> isReading = false, found -> faults = found, _ -> {});
         }
         return faults.stream()
-                .filter(fault -> fault.endsAt().isAfter(fault.lasts() ? now : now.minus(RECENT)))
+                .filter(fault -> fault.endsAt().isAfter(fault.hasDuration() ? now : now.minus(RECENT)))
                 .toList();
     }
 

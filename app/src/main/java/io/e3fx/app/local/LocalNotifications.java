@@ -22,7 +22,7 @@ public final class LocalNotifications {
                                 .ifPresent(now -> host.warn(now.message()))),
                 local.originProperty().subscribe(origin -> {
                     if (origin == ClusterControl.Origin.FOUND) {
-                        host.offer(texts.get("local.found"), texts.get("local.stop"), local::stop);
+                        host.toastWithAction(texts.get("local.found"), texts.get("local.stop"), local::stop);
                     }
                 }));
     }

@@ -45,7 +45,7 @@ public final class NewClusterDialog extends RequestDialog {
     private final CheckBox auth;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
-    private final PathField from;
+    private final PathField snapshotField;
     private final SeedField seed;
     private final Banner laterWrites = new Banner();
     private final Latest checking;
@@ -97,9 +97,9 @@ public final class NewClusterDialog extends RequestDialog {
         members = new SimpleObjectProperty<>(snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1);
         Node sizes = Nodes.segmented(
                 NewCluster.SIZES, members, size -> ids.id(size.toString(), new ToggleButton(size.toString())));
-        from = new PathField("new-cluster-from", texts);
-        from.typed().setText(snapshot.map(Path::toString).orElse(""));
-        from.addChooser("snapshot.open.file", () -> from.openFile(owner));
+        snapshotField = new PathField("new-cluster-from", texts);
+        snapshotField.textField().setText(snapshot.map(Path::toString).orElse(""));
+        snapshotField.addChooser("snapshot.open.file", () -> snapshotField.openFile(owner));
         append(
                 field(texts.get("newCluster.name"), name),
                 field(texts.get("newCluster.members"), sizes),
@@ -109,12 +109,12 @@ public final class NewClusterDialog extends RequestDialog {
                 auth,
                 access,
                 flags,
-                field(texts.get("newCluster.from"), from),
+                field(texts.get("newCluster.from"), snapshotField),
                 laterWrites,
                 seed);
         laterWrites.setId("new-cluster-later-writes");
         members.subscribe(size -> note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size))));
-        from.typed().textProperty().subscribe(() -> {
+        snapshotField.textField().textProperty().subscribe(() -> {
             checking.cancel();
             showCheck(Optional.empty());
         });
@@ -157,7 +157,8 @@ public final class NewClusterDialog extends RequestDialog {
     }
 
     private void start(String cluster) {
-        if (from.path().isEmpty() && !from.typed().getText().isBlank()) {
+        if (snapshotField.path().isEmpty()
+                && !snapshotField.textField().getText().isBlank()) {
             showError(texts.get("snapshot.error.path"));
             return;
         }
@@ -167,15 +168,15 @@ public final class NewClusterDialog extends RequestDialog {
                             OptionalInt.of(members.get()),
                             OptionalInt.empty(),
                             Optional.empty(),
-                            from.path().map(SavedCluster::new))
+                            snapshotField.path().map(SavedCluster::new))
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
             showError(texts.get("clusterMemory.invalid"));
             return;
         }
-        if (spec.from().isPresent() && !isChecked) {
-            check(spec.from().get().file(), this::send);
+        if (spec.snapshot().isPresent() && !isChecked) {
+            check(spec.snapshot().get().file(), this::send);
             return;
         }
         List<String> typed = flags.value();

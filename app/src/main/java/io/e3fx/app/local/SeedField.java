@@ -32,7 +32,7 @@ final class SeedField extends VBox {
         reading = new Latest(background);
         file = new PathField("new-cluster-seed", texts);
         file.addChooser("snapshot.open.file", () -> file.openFile(owner));
-        file.typed().textProperty().subscribe(_ -> discard());
+        file.textField().textProperty().subscribe(_ -> discard());
         note.setId("new-cluster-seed-note");
         VBox field = RequestDialog.field(texts.get("newCluster.seed"), file);
         field.getChildren().add(note);
@@ -40,7 +40,7 @@ final class SeedField extends VBox {
     }
 
     boolean needsReading() {
-        return keys.isEmpty() && !file.typed().getText().isBlank();
+        return keys.isEmpty() && !file.textField().getText().isBlank();
     }
 
     /**

@@ -153,7 +153,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     }
 
     /** The bundle key of the label. */
-    public String text() {
+    public String textKey() {
         return "menu." + name;
     }
 

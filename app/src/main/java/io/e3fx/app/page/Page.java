@@ -19,8 +19,8 @@ import io.e3fx.icons.Icon;
 public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host, Subscriptions scope) {
 
     /** A text in the user's language. */
-    public String text(String name, Object... facts) {
-        return context.texts().get(name, facts);
+    public String text(String name, Object... arguments) {
+        return context.texts().get(name, arguments);
     }
 
     public KeyspaceSession session() {
@@ -35,8 +35,8 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
         return new Controls(context.texts(), feature);
     }
 
-    public Form form(Icon icon, String name, Object... facts) {
-        return new Form(host.window(), icon, context.texts(), name, facts);
+    public Form form(Icon icon, String name, Object... arguments) {
+        return new Form(host.window(), icon, context.texts(), name, arguments);
     }
 
     /**

@@ -13,7 +13,7 @@ public interface PageHost {
     void toast(String message);
 
     /** Shows a message with a button, for longer than a plain toast. */
-    void offer(String message, String action, Runnable run);
+    void toastWithAction(String message, String action, Runnable run);
 
     /** Shows a warning toast. */
     void warn(String message);

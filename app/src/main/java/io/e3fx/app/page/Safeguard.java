@@ -124,7 +124,7 @@ public final class Safeguard {
      */
     public void confirmIfProduction(String what, Runnable change) {
         if (isProduction.get()) {
-            askForWord(address, what, change);
+            askTypedConfirmation(address, what, change);
         } else {
             change.run();
         }
@@ -140,7 +140,7 @@ public final class Safeguard {
                 .request(
                         () -> ExpiringKeys.find(cluster.access(), paths),
                         leased -> {
-                            if (leased.isPossible()) {
+                            if (leased.mayExist()) {
                                 confirmDetach(leased, change);
                             } else {
                                 change.run();
@@ -150,7 +150,7 @@ public final class Safeguard {
     }
 
     private void confirmDetach(ExpiringKeys leased, Runnable change) {
-        Optional<String> named = leased.first().map(key -> text("detach.key", key.path(), Lease.name(key.lease())));
+        Optional<String> named = leased.first().map(key -> text("detach.key", key.path(), Lease.hexId(key.lease())));
         new Form(host.window(), Icon.WARNING, context.texts(), "detach")
                 .destructive()
                 .paragraph(named.orElse(text("detach.any")))
@@ -182,10 +182,10 @@ public final class Safeguard {
     private HBox createChips() {
         Node unverified = chip("unchecked", Icon.WARNING, "unchecked.title", "unchecked.sentence");
         Nodes.show(unverified, cluster.session().access().isUnverified());
-        Button allow = action("allow-writing", Icon.EDIT, AppCommand.ALLOW_CHANGES.text(), this::allow);
+        Button allow = action("allow-writing", Icon.EDIT, AppCommand.ALLOW_CHANGES.textKey(), this::allow);
         Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::allow);
         Button protect = action(
-                "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.text(), cluster.kubernetesGuard()::reinstate);
+                "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.textKey(), cluster.kubernetesGuard()::reinstate);
         return Nodes.row(
                 "safeguards",
                 Nodes.shownWhen(
@@ -223,12 +223,12 @@ public final class Safeguard {
         return button;
     }
 
-    private String text(String name, Object... facts) {
+    private String text(String name, Object... arguments) {
         Texts texts = context.texts();
-        return texts.get(name, facts);
+        return texts.get(name, arguments);
     }
 
-    private void askForWord(String address, String what, Runnable change) {
+    private void askTypedConfirmation(String address, String what, Runnable change) {
         Controls ui = new Controls(context.texts(), "production");
         TextField word = ui.id("word", new TextField());
         String wanted = ui.text("typed");

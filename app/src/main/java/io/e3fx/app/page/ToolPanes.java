@@ -37,7 +37,7 @@ public final class ToolPanes extends BorderPane {
 
     private final BorderPane head = new BorderPane();
     private final Banners banners;
-    private final List<PaletteAction> places = new ArrayList<>();
+    private final List<PaletteAction> paletteActions = new ArrayList<>();
     private final Map<Class<?>, Consumer<Link>> links = new HashMap<>();
     private final String paletteGroup;
     private final Drawer drawer;
@@ -89,7 +89,7 @@ public final class ToolPanes extends BorderPane {
      * @return a short text, such as a count, for a badge on its button; empty for none
      */
     public StringProperty addPage(String id, String title, Icon icon, Node content) {
-        Label badge = Nodes.rigid(Nodes.label("", "rail-badge"));
+        Label badge = Nodes.unshrinkable(Nodes.label("", "rail-badge"));
         Nodes.shownWhen(badge, badge.textProperty().isNotEmpty());
         StackPane.setAlignment(badge, Pos.TOP_RIGHT);
         ToggleButton button = new ToggleButton(title, new StackPane(new IconView(icon), badge));
@@ -169,7 +169,7 @@ public final class ToolPanes extends BorderPane {
 
     /** Returns one action to open each page, section and pane. */
     public List<PaletteAction> paletteActions() {
-        return List.copyOf(places);
+        return List.copyOf(paletteActions);
     }
 
     /** Opens the link. Does nothing if this cluster has no feature that handles the link. */
@@ -182,7 +182,7 @@ public final class ToolPanes extends BorderPane {
     }
 
     private void offer(String id, String title) {
-        places.add(new PaletteAction(paletteGroup, title, () -> open(id)));
+        paletteActions.add(new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
     /** Stacks two nodes. The top node is added first, because the order of the children is the Tab order. */

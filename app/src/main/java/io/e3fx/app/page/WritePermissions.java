@@ -100,10 +100,10 @@ public final class WritePermissions {
         Optional<TreePath> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
         shown.ifPresent(path -> CHANGING.forEach(command -> now.put(command, path)));
         TreePath directory = cluster.selectedDirectory();
-        if (!writable.containsAnyWith(directory.prefix())) {
+        if (!writable.containsAnyWithPrefix(directory.prefix())) {
             CREATING.forEach(command -> now.put(command, directory));
         }
-        if (!writable.containsAnyWith(TreePath.ROOT.prefix())) {
+        if (!writable.containsAnyWithPrefix(TreePath.ROOT.prefix())) {
             ANYWHERE.forEach(command -> now.put(command, directory));
         }
         if (!now.equals(denied.get())) {
@@ -112,6 +112,7 @@ public final class WritePermissions {
     }
 
     private boolean isWritable(TreePath path) {
-        return writable.contains(path.key()) || (cluster.isDirectory(path) && writable.containsAnyWith(path.prefix()));
+        return writable.contains(path.key())
+                || (cluster.isDirectory(path) && writable.containsAnyWithPrefix(path.prefix()));
     }
 }

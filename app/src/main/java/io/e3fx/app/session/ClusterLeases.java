@@ -101,8 +101,8 @@ public final class ClusterLeases {
     }
 
     /** Grants a lease, and returns its ID. */
-    public long grant(Duration time) throws EtcdException, InterruptedException {
-        return actions.grant(time);
+    public long grant(Duration requestedTtl) throws EtcdException, InterruptedException {
+        return actions.grant(requestedTtl);
     }
 
     /**

@@ -114,8 +114,8 @@ public final class Session implements KeyspaceSession, RawRequests {
         Scheduler clock = access.scheduler();
         this.access = access;
         this.cluster = access.newIdentity();
-        this.writeRule = new ConnectionWriteRule(access.writing());
-        ClientOptions options = access.options(cluster).withWriting(writeRule);
+        this.writeRule = new ConnectionWriteRule(access.initialWriteState());
+        ClientOptions options = access.options(cluster).withWriteRule(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
         this.client = Clients.open(access, options.withListener(actions));
         this.pollClient = Clients.open(
@@ -124,19 +124,19 @@ public final class Session implements KeyspaceSession, RawRequests {
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.anyClusterClient = Clients.open(
                 access,
-                access.anyCluster()
-                        .withWriting(writeRule)
+                access.optionsForAnyCluster()
+                        .withWriteRule(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same
                 : Clients.v2(
                         access.endpoints(),
-                        access.anyCluster().withWriting(writeRule).withListener(actions));
+                        access.optionsForAnyCluster().withWriteRule(writeRule).withListener(actions));
         this.writeProbe = new EtcdWriteProbe(
                 access.endpoints(),
-                access.anyCluster()
-                        .withWriting(writeRule)
+                access.optionsForAnyCluster()
+                        .withWriteRule(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE)),
                 cluster);
         this.executor = clock.executor("session");
@@ -359,8 +359,8 @@ public final class Session implements KeyspaceSession, RawRequests {
         client.useEndpoints(used);
         http.useEndpoints(used);
         pollClient.useEndpoints(used);
-        writeProbe.use(List.copyOf(observedStates.keySet()));
-        watch.follow(observedStates);
+        writeProbe.useEndpoints(List.copyOf(observedStates.keySet()));
+        watch.onMemberStates(observedStates);
         memberStates = observedStates;
     }
 

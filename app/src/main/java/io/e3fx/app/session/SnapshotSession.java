@@ -54,9 +54,9 @@ public final class SnapshotSession implements KeyspaceSession {
         access = ConnectionSettings.of(List.of(V3Client.SNAPSHOT))
                 .with(ApiVersion.V3)
                 .withSeparator(separator)
-                .in(new Environment(scheduler, Optional.empty()));
+                .withEnvironment(new Environment(scheduler, Optional.empty()));
         writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
-        client = Clients.ofSnapshot(index, access.anyCluster().withWriting(writeRule));
+        client = Clients.ofSnapshot(index, access.optionsForAnyCluster().withWriteRule(writeRule));
         keys = client.keys();
     }
 

@@ -84,7 +84,7 @@ final class ClusterTabs implements AutoCloseable {
     String title(ShownCluster cluster) {
         for (Tab tab : pane.getTabs()) {
             if (page(tab, cluster).isPresent()) {
-                boolean hasBoth = pages(tab).orElseThrow().hasOther();
+                boolean hasBoth = pages(tab).orElseThrow().hasOtherApi();
                 return hasBoth
                         ? tab.getText() + " " + cluster.session().access().api()
                         : tab.getText();

@@ -84,7 +84,7 @@ final class CommandPalette extends VBox {
     /** Lists all commands that have a shortcut, including disabled ones. */
     void showShortcuts() {
         searched = Optional.empty();
-        open("palette.shortcuts", command -> !command.keys().isEmpty());
+        open("palette.shortcuts", command -> !command.shortcut().isEmpty());
     }
 
     private void open(String name, Predicate<PaletteEntry> isListed) {
@@ -154,8 +154,8 @@ final class CommandPalette extends VBox {
     private final class Line extends ListCell<PaletteEntry> {
         private final Label title = Nodes.label("", "palette-title");
         private final Label menu = Nodes.label("", "remark");
-        private final Label keys = Nodes.label("", "tag");
-        private final HBox line = new HBox(title, menu, Nodes.spacer(), keys);
+        private final Label shortcut = Nodes.label("", "tag");
+        private final HBox line = new HBox(title, menu, Nodes.spacer(), shortcut);
 
         Line() {
             line.getStyleClass().add("palette-line");
@@ -172,10 +172,10 @@ final class CommandPalette extends VBox {
                 title.setText(command.title());
                 title.setGraphic(command.isChecked() ? new IconView(Icon.CHECK) : null);
                 menu.setText(command.group());
-                keys.setText(command.keys());
-                Nodes.show(keys, !command.keys().isEmpty());
+                shortcut.setText(command.shortcut());
+                Nodes.show(shortcut, !command.shortcut().isEmpty());
                 String state = command.isChecked() ? texts.get("palette.checked") : "";
-                setAccessibleText(String.join(", ", command.title(), command.group(), command.keys(), state));
+                setAccessibleText(String.join(", ", command.title(), command.group(), command.shortcut(), state));
             }
         }
     }

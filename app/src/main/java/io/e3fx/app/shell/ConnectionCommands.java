@@ -85,10 +85,10 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void open(Connection connection) {
-        fill(
+        loadPasswords(
                 connection,
-                filled -> filled.ifPresent(
-                        ready -> context.background().runInterruptibly(() -> search(ready), Runnable::run)));
+                filled -> filled.ifPresent(ready ->
+                        context.background().runInterruptibly(() -> connectAndDetectApi(ready), Runnable::run)));
     }
 
     /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
@@ -97,7 +97,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
             return;
         }
         Runnable next = () -> reopen(pages.subList(1, pages.size()));
-        fill(
+        loadPasswords(
                 pages.getFirst(),
                 filled -> filled.ifPresentOrElse(
                         ready -> context.background().run(() -> restore(ready), outcome -> {
@@ -126,7 +126,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         settingsStore
                 .connectionsProperty()
                 .set(before.stream().filter(each -> !each.equals(connection)).toList());
-        host.offer(
+        host.toastWithAction(
                 text("connection.deleted", connection.name()),
                 text("changes.undo"),
                 () -> settingsStore.connectionsProperty().set(Connections.with(all(), Optional.empty(), connection)));
@@ -185,7 +185,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Fills in the passwords from the keychain, or else prompts the user. */
-    private void fill(Connection connection, Consumer<Optional<Connection>> filled) {
+    private void loadPasswords(Connection connection, Consumer<Optional<Connection>> filled) {
         context.background().run(() -> withKeychain(connection), found -> {
             if (found.form().lacksPassword()) {
                 ConnectPrompts.askPassword(host.window(), found, context.texts(), filled);
@@ -203,7 +203,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Connects and detects whether to use v2 or v3. Returns the action to run next on the FX thread. */
-    private Runnable search(Connection connection) throws InterruptedException {
+    private Runnable connectAndDetectApi(Connection connection) throws InterruptedException {
         Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
         try {
             ConnectionSettings access = access(connection);
@@ -239,7 +239,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     private ConnectionSettings access(Connection connection)
             throws ConnectForm.InvalidFieldException, TunnelException, InterruptedException {
-        ConnectionSettings access = connection.form().access(tunnels).in(context.environment());
+        ConnectionSettings access = connection.form().access(tunnels).withEnvironment(context.environment());
         return connection.api().map(access::with).orElse(access);
     }
 
@@ -317,7 +317,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         return chooser;
     }
 
-    private String text(String name, Object... facts) {
-        return context.texts().get(name, facts);
+    private String text(String name, Object... arguments) {
+        return context.texts().get(name, arguments);
     }
 }

@@ -112,7 +112,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
-        scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explain);
+        scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explainDisabledShortcut);
         SnapshotDrop.install(scene, this::openSnapshot);
         theme.applyTo(scene);
         stage.setScene(scene);
@@ -165,7 +165,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             welcome.showRecent(settingsStore.settings().clusters().recent());
         }
         if (access.cautions().contains(WriteCaution.PRODUCTION)) {
-            settingsStore.markProduction(access.places());
+            settingsStore.markProduction(access.storageKeys());
         }
         tabs.open(
                 from.name().isEmpty() ? access.title() : from.name(),
@@ -177,7 +177,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Opens the cluster at these endpoints without credentials. */
     public void openRemote(List<Endpoint> endpoints) {
-        openRemote(ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator()));
+        openRemote(ConnectionSettings.of(endpoints)
+                .withEnvironment(context.environment())
+                .withSeparator(settingsStore.separator()));
     }
 
     /** Shows a snapshot, a member's database or a data directory in a read-only tab. */
@@ -204,12 +206,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void toast(String message) {
-        toasts.done(message);
+        toasts.showSuccess(message);
     }
 
     @Override
-    public void offer(String message, String action, Runnable run) {
-        toasts.done(message, action, run);
+    public void toastWithAction(String message, String action, Runnable run) {
+        toasts.showSuccess(message, action, run);
     }
 
     @Override
@@ -412,7 +414,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
         @Override
         public void show(String title, ConnectionSettings connection, MemberActions actions) {
-            ConnectionSettings access = connection.in(context.environment()).withSeparator(settingsStore.separator());
+            ConnectionSettings access =
+                    connection.withEnvironment(context.environment()).withSeparator(settingsStore.separator());
             Consumer<ApiVersion> open = api -> {
                 ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api));
                 tabs.open(title, found, () -> pages(found, actions), Optional.empty());

@@ -65,7 +65,7 @@ final class MenuModel {
                         clusterMenu(keepRunning),
                         keyMenu(),
                         menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
-        Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.tidy(menu.getItems()));
+        Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.hideRedundantItems(menu.getItems()));
         items.values().forEach(item -> item.visibleProperty().subscribe((_, _) -> tidy.run()));
     }
 
@@ -86,7 +86,7 @@ final class MenuModel {
     }
 
     /** Handles the shortcut of a disabled menu item, which JavaFX ignores, to show why the command is denied. */
-    void explain(KeyEvent press) {
+    void explainDisabledShortcut(KeyEvent press) {
         items.forEach((command, item) -> {
             if (item.isDisable() && matches(command, press)) {
                 page.run(command);

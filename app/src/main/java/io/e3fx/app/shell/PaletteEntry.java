@@ -18,10 +18,10 @@ import javafx.scene.input.KeyCombination;
  * One line of the command palette.
  *
  * @param group the menu or page that it belongs to
- * @param keys its shortcut for display, or empty
+ * @param shortcut its shortcut for display, or empty
  * @param isChecked whether it is a toggle that is on
  */
-record PaletteEntry(String group, String title, String keys, boolean isEnabled, boolean isChecked, Runnable run) {
+record PaletteEntry(String group, String title, String shortcut, boolean isEnabled, boolean isChecked, Runnable run) {
 
     /** Matches the mnemonic marker in a menu title, as in {@code _File} or {@code 文件(_F)}. */
     private static final Pattern MNEMONIC = Pattern.compile("\\(_.\\)|_");
@@ -85,6 +85,6 @@ record PaletteEntry(String group, String title, String keys, boolean isEnabled, 
     }
 
     private String text() {
-        return String.join(" ", title, group, keys).toLowerCase(Locale.ROOT);
+        return String.join(" ", title, group, shortcut).toLowerCase(Locale.ROOT);
     }
 }

@@ -32,21 +32,21 @@ final class StatusLine {
 
     private final PageContext context;
     private final IconView icon = new IconView(Icon.HOME);
-    private final HBox light = Nodes.row("status-light", icon);
-    private final Label word = Nodes.rigid(Nodes.label("", "status-word"));
+    private final HBox indicator = Nodes.row("status-light", icon);
+    private final Label stateLabel = Nodes.unshrinkable(Nodes.label("", "status-word"));
     private final Label endpoint = Nodes.label("", "status-text");
 
     private final BorderPane slot = new BorderPane();
-    private final HBox bar = Nodes.row("status-line", light, word, endpoint, Nodes.grow(slot));
+    private final HBox bar = Nodes.row("status-line", indicator, stateLabel, endpoint, Nodes.grow(slot));
     private final SequencedMap<Object, NoticeBanner> notices = new LinkedHashMap<>();
-    private final Banners home;
+    private final Banners welcomeBanners;
     private Banners banners;
 
     StatusLine(PageContext context) {
         this.context = context;
-        home = new Banners(context.texts());
-        banners = home;
-        word.setId("status-word");
+        welcomeBanners = new Banners(context.texts());
+        banners = welcomeBanners;
+        stateLabel.setId("status-word");
         Nodes.shownWhen(
                 endpoint,
                 slot.centerProperty()
@@ -60,7 +60,7 @@ final class StatusLine {
     }
 
     void show(Optional<Workspace> workspace) {
-        Banners next = workspace.map(Workspace::banners).orElse(home);
+        Banners next = workspace.map(Workspace::banners).orElse(welcomeBanners);
         if (!next.equals(banners)) {
             banners.set(Banners.Source.NOTICE, List.of());
             banners = next;
@@ -68,7 +68,7 @@ final class StatusLine {
             showNotices();
         }
         slot.setCenter(banners);
-        workspace.ifPresentOrElse(this::showCluster, () -> state(Icon.HOME, "welcome.tab"));
+        workspace.ifPresentOrElse(this::showCluster, () -> showState(Icon.HOME, "welcome.tab"));
     }
 
     /** Sets or clears a cluster's notice, which appears in the banner slot of whichever tab is selected. */
@@ -78,7 +78,7 @@ final class StatusLine {
             NoticeBanner view = previous == null ? new NoticeBanner() : previous;
             view.dismiss.setOnAction(_ -> {
                 notice(clusterId, Optional.empty(), selectTab);
-                now.seen().run();
+                now.markSeen().run();
             });
             view.open.setOnAction(_ -> {
                 view.dismiss.fire();
@@ -102,16 +102,16 @@ final class StatusLine {
         ClusterViewModel cluster = workspace.cluster();
         ConnectionStatus status = cluster.statusProperty().get();
         if (workspace.isSnapshot()) {
-            state(Icon.BOOK, "status.snapshot");
+            showState(Icon.BOOK, "status.snapshot");
         } else if (cluster.isStarting()) {
-            state(Icon.STARTING, "status.starting");
+            showState(Icon.STARTING, "status.starting");
         } else {
             switch (status.state()) {
-                case CONNECTING -> state(Icon.STARTING, "status.connecting");
-                case CATCHING_UP -> state(Icon.STARTING, "status.catchingUp");
+                case CONNECTING -> showState(Icon.STARTING, "status.connecting");
+                case CATCHING_UP -> showState(Icon.STARTING, "status.catchingUp");
                 case LIVE -> showLive(cluster);
-                case OUTDATED -> state(Icon.STALE, "status.outdated");
-                case STALE -> outage("status.stale", age(status));
+                case OUTDATED -> showState(Icon.STALE, "status.outdated");
+                case STALE -> showOutage("status.stale", age(status));
             }
         }
         endpoint.setText(status.endpoint()
@@ -128,17 +128,17 @@ final class StatusLine {
 
     private void showLive(ClusterViewModel cluster) {
         if (cluster.source().isPast()) {
-            state(Icon.HISTORY, "status.past");
+            showState(Icon.HISTORY, "status.past");
         } else if (cluster.health().criticalProblem().isPresent()) {
-            outage("status.liveWithProblem");
+            showOutage("status.liveWithProblem");
         } else {
-            state(Icon.LIVE, "status.live");
+            showState(Icon.LIVE, "status.live");
         }
     }
 
-    private void outage(String text, Object... arguments) {
-        state(Icon.STALE, text, arguments);
-        Nodes.style(light, "outage", true);
+    private void showOutage(String text, Object... arguments) {
+        showState(Icon.STALE, text, arguments);
+        Nodes.toggleStyleClass(indicator, "outage", true);
     }
 
     private String age(ConnectionStatus status) {
@@ -148,13 +148,13 @@ final class StatusLine {
                 .orElse("");
     }
 
-    private void state(Icon shown, String text, Object... arguments) {
+    private void showState(Icon shown, String text, Object... arguments) {
         icon.show(shown);
-        Nodes.style(light, "live", shown == Icon.LIVE);
-        Nodes.style(light, "stale", shown == Icon.STALE);
-        Nodes.style(light, "connecting", shown == Icon.STARTING);
-        Nodes.style(light, "outage", false);
-        word.setText(context.texts().get(text, arguments));
+        Nodes.toggleStyleClass(indicator, "live", shown == Icon.LIVE);
+        Nodes.toggleStyleClass(indicator, "stale", shown == Icon.STALE);
+        Nodes.toggleStyleClass(indicator, "connecting", shown == Icon.STARTING);
+        Nodes.toggleStyleClass(indicator, "outage", false);
+        stateLabel.setText(context.texts().get(text, arguments));
     }
 
     /** A cluster's notice banner. It is reused for later notices, so that its buttons keep their place and focus. */

@@ -38,7 +38,7 @@ final class TabMark extends HBox {
                 .or(cluster.health()::badge)
                 .filter(_ -> !cluster.isStarting());
         badge.setText(problem.map(Badge::text).orElse(""));
-        problem.ifPresent(shown -> Nodes.style(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
+        problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
     }
 
     private static Optional<String> outage(ClusterViewModel cluster) {

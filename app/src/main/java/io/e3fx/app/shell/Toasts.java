@@ -18,7 +18,7 @@ final class Toasts extends VBox {
     private static final Duration LONG = Duration.ofSeconds(12);
 
     /** How long a toast with a button is shown: long enough for the user to read it, decide, and click. */
-    private static final Duration OFFERED = Duration.ofSeconds(10);
+    private static final Duration DURATION_WITH_ACTION = Duration.ofSeconds(10);
 
     private static final int MAX_TOASTS = 3;
 
@@ -31,12 +31,12 @@ final class Toasts extends VBox {
         setPickOnBounds(false);
     }
 
-    void done(String message) {
+    void showSuccess(String message) {
         show(message, Icon.CHECK, Styles.SUCCESS, SHORT);
     }
 
-    void done(String message, String action, Runnable run) {
-        offer(show(message, Icon.CHECK, Styles.SUCCESS, OFFERED), action, run);
+    void showSuccess(String message, String action, Runnable run) {
+        addAction(show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION), action, run);
     }
 
     void warn(String message) {
@@ -44,10 +44,10 @@ final class Toasts extends VBox {
     }
 
     void warn(String message, String action, Runnable run) {
-        offer(show(message, Icon.ERROR, Styles.DANGER, LONG), action, run);
+        addAction(show(message, Icon.ERROR, Styles.DANGER, LONG), action, run);
     }
 
-    private void offer(Notification toast, String action, Runnable run) {
+    private void addAction(Notification toast, String action, Runnable run) {
         Button button = new Button(action);
         button.setId("toast-action");
         button.getStyleClass().add(Styles.SMALL);
@@ -58,7 +58,7 @@ final class Toasts extends VBox {
         toast.getPrimaryActions().add(button);
     }
 
-    private Notification show(String message, Icon icon, String tone, Duration time) {
+    private Notification show(String message, Icon icon, String tone, Duration duration) {
         // Replace an identical warning, because each keystroke in a read-only value would add another toast.
         getChildren()
                 .removeIf(old ->
@@ -71,7 +71,7 @@ final class Toasts extends VBox {
         while (getChildren().size() > MAX_TOASTS) {
             getChildren().removeFirst();
         }
-        Ticker end = new Ticker(scheduler, time, () -> getChildren().remove(toast));
+        Ticker end = new Ticker(scheduler, duration, () -> getChildren().remove(toast));
         Runnable update = () -> {
             if (toast.isHover() || toast.getParent() == null) {
                 end.stop();

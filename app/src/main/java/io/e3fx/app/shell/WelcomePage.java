@@ -109,7 +109,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         connections = new ConnectionsView(connecting, texts);
         LocalClustersView onThisMachine = new LocalClustersView(local, texts);
         subscriptions.add(clusters.knownProperty().subscribe(onThisMachine::show));
-        Button snapshot = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.text()), openSnapshot);
+        Button snapshot =
+                Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot);
         snapshot.setId("open-snapshot");
         known.getChildren()
                 .setAll(
@@ -271,7 +272,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     private void connectTo(String text) {
-        if (EtcdctlOptions.areIn(text)) {
+        if (EtcdctlOptions.isCommand(text)) {
             address.clear();
             connecting.showOptions(text);
             return;
@@ -292,7 +293,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     /** Connects and detects the best API to show; empty if the connection fails. */
     private Optional<ConnectionSettings> search(String text) throws InterruptedException {
         try {
-            ConnectionSettings access = ConnectForm.of(text).access().in(context.environment());
+            ConnectionSettings access = ConnectForm.of(text).access().withEnvironment(context.environment());
             return ApiSearch.of(access).map(access::with);
         } catch (ConnectForm.InvalidFieldException _) {
             return Optional.empty();

@@ -91,7 +91,7 @@ public final class Banner extends HBox {
     public void display(Tone tone, String newTitle, String newMessage, Node... newButtons) {
         this.tone.set(tone);
         for (Tone each : Tone.values()) {
-            Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
+            Nodes.toggleStyleClass(this, each.name().toLowerCase(Locale.ROOT), each == tone);
         }
         picture.getChildren()
                 .setAll(new IconView(

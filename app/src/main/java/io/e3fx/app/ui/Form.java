@@ -25,7 +25,7 @@ public final class Form extends RequestDialog {
     }
 
     private final List<Supplier<Optional<String>>> checks = new ArrayList<>();
-    private Optional<Node> first = Optional.empty();
+    private Optional<Node> initialFocus = Optional.empty();
     private Work work = _ -> {};
 
     public Form(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
@@ -53,16 +53,16 @@ public final class Form extends RequestDialog {
 
     /** Adds a labelled input. The first one gets the focus. */
     public Form input(String label, Node input) {
-        return add(field(label, input)).focusing(first.orElse(input));
+        return add(field(label, input)).focusing(initialFocus.orElse(input));
     }
 
     /** Focuses Cancel, so that a single key press does not run a disruptive action. */
-    public Form cautious() {
+    public Form focusingCancel() {
         return focusing(cancelButton());
     }
 
     /** Requires the action's button to be pressed: Enter elsewhere does not run it. */
-    public Form explicit() {
+    public Form withoutDefaultButton() {
         action().setDefaultButton(false);
         return this;
     }
@@ -84,13 +84,13 @@ public final class Form extends RequestDialog {
     }
 
     /** Disables the action button if {@code isPossible} is false. The dialog's content must then explain why. */
-    public Form possibleIf(boolean isPossible) {
+    public Form enabledIf(boolean isPossible) {
         action().setDisable(!isPossible);
         return this;
     }
 
     public Form focusing(Node node) {
-        first = Optional.of(node);
+        initialFocus = Optional.of(node);
         return this;
     }
 
@@ -127,7 +127,7 @@ public final class Form extends RequestDialog {
 
     @Override
     protected Node firstFocus() {
-        return first.orElse(action());
+        return initialFocus.orElse(action());
     }
 
     @Override

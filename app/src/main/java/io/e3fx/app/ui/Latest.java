@@ -25,12 +25,12 @@ public final class Latest {
         run(Duration.ZERO, work, done);
     }
 
-    /** Starts the task after the {@code quiet} period, unless another task replaces it first. */
-    public <T> void run(Duration quiet, Callable<T> work, Consumer<? super T> done) {
+    /** Starts the task after the {@code debounce} period, unless another task replaces it first. */
+    public <T> void run(Duration debounce, Callable<T> work, Consumer<? super T> done) {
         cancel();
         inFlight = background.runInterruptibly(
                 () -> {
-                    pause(quiet);
+                    pause(debounce);
                     return work.call();
                 },
                 result -> deliver(result, done));
@@ -42,20 +42,20 @@ public final class Latest {
     }
 
     public <T> void request(
-            Duration quiet, Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+            Duration debounce, Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
         cancel();
         inFlight = background.request(
                 () -> {
-                    pause(quiet);
+                    pause(debounce);
                     return work.call();
                 },
                 result -> deliver(result, done),
                 failure -> deliver(failure, failed));
     }
 
-    private void pause(Duration quiet) throws InterruptedException {
-        if (quiet.isPositive()) {
-            background.scheduler().sleep(quiet);
+    private void pause(Duration debounce) throws InterruptedException {
+        if (debounce.isPositive()) {
+            background.scheduler().sleep(debounce);
         }
     }
 

@@ -100,7 +100,7 @@ public final class Nodes {
     }
 
     /** Keeps the control from being truncated when its row is too narrow. */
-    public static <T extends Region> T rigid(T control) {
+    public static <T extends Region> T unshrinkable(T control) {
         control.setMinWidth(Region.USE_PREF_SIZE);
         return control;
     }
@@ -229,7 +229,7 @@ public final class Nodes {
      * Adds or removes a style class, but only if that is a change: JavaFX restyles the whole subtree whenever the list
      * of classes is modified.
      */
-    public static void style(Node node, String name, boolean isWanted) {
+    public static void toggleStyleClass(Node node, String name, boolean isWanted) {
         boolean has = node.getStyleClass().contains(name);
         if (isWanted && !has) {
             node.getStyleClass().add(name);
@@ -242,7 +242,7 @@ public final class Nodes {
      * Adds the parts to a pane, deferring each hidden part until it is first shown. JavaFX styles hidden nodes too, and
      * most parts of a page are rarely visible.
      */
-    public static void fill(Pane pane, Node... parts) {
+    public static void addLazily(Pane pane, Node... parts) {
         List<Node> order = List.of(parts);
         for (Node part : order) {
             part.visibleProperty().subscribe(isShown -> {

@@ -15,55 +15,55 @@ import javafx.stage.Window;
 /** A field for the path of a file or folder, which can be typed or picked in a chooser. */
 public final class PathField extends HBox {
 
-    private final TextField typed = new TextField();
+    private final TextField textField = new TextField();
     private final Texts texts;
 
     public PathField(String id, Texts texts) {
         this.texts = texts;
-        typed.setId(id);
-        typed.accessibleTextProperty().bind(accessibleTextProperty());
+        textField.setId(id);
+        textField.accessibleTextProperty().bind(accessibleTextProperty());
         getStyleClass().add("connect-row");
-        getChildren().add(Nodes.grow(typed));
+        getChildren().add(Nodes.grow(textField));
     }
 
-    public TextField typed() {
-        return typed;
+    public TextField textField() {
+        return textField;
     }
 
     /** Adds a button that opens a system file chooser. */
     public Button addChooser(String name, Runnable choose) {
-        Button button = Nodes.rigid(Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose));
+        Button button = Nodes.unshrinkable(Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose));
         getChildren().add(button);
         return button;
     }
 
     public void openFile(Window owner) {
-        take(new FileChooser().showOpenDialog(owner));
+        applySelection(new FileChooser().showOpenDialog(owner));
     }
 
     public void openFolder(Window owner) {
-        take(new DirectoryChooser().showDialog(owner));
+        applySelection(new DirectoryChooser().showDialog(owner));
     }
 
     /** Shows the system's Save dialog, which asks before replacing an existing file. */
     public Optional<Path> saveFile(Window owner) {
         FileChooser chooser = new FileChooser();
         path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
-        return take(chooser.showSaveDialog(owner));
+        return applySelection(chooser.showSaveDialog(owner));
     }
 
-    private Optional<Path> take(File selected) {
+    private Optional<Path> applySelection(File selected) {
         if (selected == null) {
             return Optional.empty();
         }
-        typed.setText(selected.getPath());
+        textField.setText(selected.getPath());
         return path();
     }
 
     /** The entered path, if it is valid, absolute and not a root. */
     public Optional<Path> path() {
         try {
-            Path path = Path.of(typed.getText().strip());
+            Path path = Path.of(textField.getText().strip());
             return path.isAbsolute() && path.getFileName() != null ? Optional.of(path) : Optional.empty();
         } catch (InvalidPathException _) {
             return Optional.empty();

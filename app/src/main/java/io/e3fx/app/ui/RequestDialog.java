@@ -91,9 +91,9 @@ public abstract class RequestDialog {
         if (destroys && action.isFocused()) {
             cancel.requestFocus();
         }
-        Nodes.style(action, Styles.ACCENT, !destroys);
-        Nodes.style(action, Styles.DANGER, destroys);
-        Nodes.style(head, Styles.DANGER, destroys);
+        Nodes.toggleStyleClass(action, Styles.ACCENT, !destroys);
+        Nodes.toggleStyleClass(action, Styles.DANGER, destroys);
+        Nodes.toggleStyleClass(head, Styles.DANGER, destroys);
     }
 
     /** Focuses the control. If it is the button of a destructive action, focuses Cancel instead. */

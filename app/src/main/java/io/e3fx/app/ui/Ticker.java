@@ -14,7 +14,7 @@ public final class Ticker {
     private final Scheduler scheduler;
     private final Duration interval;
     private final Runnable action;
-    private Optional<Thread> clock = Optional.empty();
+    private Optional<Thread> thread = Optional.empty();
 
     /** Creates a stopped timer; {@link #play()} starts it. */
     public Ticker(Scheduler scheduler, Duration interval, Runnable action) {
@@ -25,8 +25,8 @@ public final class Ticker {
 
     /** Runs the action after each interval from now on. */
     public void play() {
-        if (clock.isEmpty()) {
-            clock = Optional.of(scheduler.start("ticking", this::tick));
+        if (thread.isEmpty()) {
+            thread = Optional.of(scheduler.start("ticking", this::tick));
         }
     }
 
@@ -39,8 +39,8 @@ public final class Ticker {
     }
 
     public void stop() {
-        clock.ifPresent(Thread::interrupt);
-        clock = Optional.empty();
+        thread.ifPresent(Thread::interrupt);
+        thread = Optional.empty();
     }
 
     private void tick() {
@@ -49,7 +49,7 @@ public final class Ticker {
             while (true) {
                 scheduler.sleep(interval);
                 Platform.runLater(() -> {
-                    if (clock.filter(own::equals).isPresent()) {
+                    if (thread.filter(own::equals).isPresent()) {
                         action.run();
                     }
                 });

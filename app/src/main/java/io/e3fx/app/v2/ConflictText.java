@@ -47,7 +47,7 @@ public record ConflictText(String name, TreePath subject) {
         return missing;
     }
 
-    public String in(Messages texts) {
+    public String describe(Messages texts) {
         return texts.get(name, subject);
     }
 }

@@ -93,7 +93,7 @@ public final class KeyRequests {
     }
 
     private static RawRequest withTtl(RawRequest request, Ttl ttl) {
-        return ttl.time()
+        return ttl.toSeconds()
                 .map(time -> request.form("ttl", Long.toString(time.seconds())))
                 .orElse(request);
     }

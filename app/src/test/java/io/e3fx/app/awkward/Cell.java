@@ -64,7 +64,8 @@ final class Cell implements AutoCloseable {
         twinAtStart = twinStore();
         ConnectionSettings access = new ConnectionSettings(
                 fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
-        session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
+        session =
+                new Session(access.with(ApiVersion.V3).withEnvironment(kit.environment()), _ -> {}, view::set, _ -> {});
         // No feature under test uses the metrics that a session prefetches, and rendering them for every test case is
         // slow.
         cluster()
@@ -127,7 +128,7 @@ final class Cell implements AutoCloseable {
 
     /** Returns the path that selects only this key in the tree, without the keys below it. */
     TreePath single(String name) {
-        return keys(name).size() > 1 ? FlatKeys.key(name).own() : FlatKeys.key(name);
+        return keys(name).size() > 1 ? FlatKeys.key(name).asOwnKey() : FlatKeys.key(name);
     }
 
     /** The recipient of each call to the given Maintenance method. */

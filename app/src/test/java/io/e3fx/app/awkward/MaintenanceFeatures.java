@@ -36,7 +36,7 @@ final class MaintenanceFeatures {
         }
 
         @Override
-        public void at(String member, double share) {}
+        public void onProgress(String member, double share) {}
     };
 
     private final Cell cell;

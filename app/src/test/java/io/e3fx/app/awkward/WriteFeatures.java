@@ -220,7 +220,7 @@ final class WriteFeatures {
     private Step applyAll(Differences preview, Function<Plan.Unreadable, List<KeyRange>> side) {
 
         assertNamesUnreadable(side.apply(preview.plan().unreadable()));
-        Plan plan = preview.runFor(preview.list().stream()
+        Plan plan = preview.planFor(preview.list().stream()
                 .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .collect(Collectors.toSet()));

@@ -50,7 +50,8 @@ class ConnectFormTest {
         assertThat(access.addresses().reachable())
                 .hasSize(2)
                 .containsEntry(Endpoint.parse("http://10.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:12379"));
-        assertThat(ConnectForm.lines(access.addresses().reachable()).lines()).hasSize(2);
+        assertThat(ConnectForm.formatMapping(access.addresses().reachable()).lines())
+                .hasSize(2);
         assertThat(access.toString()).doesNotContain("s3cret");
     }
 

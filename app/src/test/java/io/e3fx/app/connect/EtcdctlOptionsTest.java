@@ -23,7 +23,7 @@ class EtcdctlOptionsTest {
                 "etcdctl --endpoints a:1,b:2 --cacert '/my ca' --user me:p:w put -- --key v\netcdctl --endpoints c:3"
             })
     void findsConnectionOptionsInCommandsAndVariables(String text) throws Exception {
-        assertThat(EtcdctlOptions.areIn(text)).isTrue();
+        assertThat(EtcdctlOptions.isCommand(text)).isTrue();
         assertThat(EtcdctlOptions.parse(text))
                 .isEqualTo(Map.of(
                         Option.ENDPOINTS,
@@ -62,6 +62,6 @@ class EtcdctlOptionsTest {
 
     @Test
     void doesNotTreatPlainAddressesAsCommand() {
-        assertThat(EtcdctlOptions.areIn("http://etcdctl:2379, etcdctl , b")).isFalse();
+        assertThat(EtcdctlOptions.isCommand("http://etcdctl:2379, etcdctl , b")).isFalse();
     }
 }

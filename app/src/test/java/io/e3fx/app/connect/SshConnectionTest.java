@@ -54,9 +54,9 @@ class SshConnectionTest {
                 form("").access(tunnels), form("a").access(tunnels), form("b").access(tunnels));
 
         assertThat(all).extracting(ConnectionSettings::identity).doesNotHaveDuplicates();
-        assertThat(all).extracting(ConnectionSettings::places).doesNotHaveDuplicates();
+        assertThat(all).extracting(ConnectionSettings::storageKeys).doesNotHaveDuplicates();
         assertThat(all).extracting(ConnectionSettings::title).doesNotHaveDuplicates();
-        assertThat(all.getFirst().places()).containsExactly("http://127.0.0.1:2379");
+        assertThat(all.getFirst().storageKeys()).containsExactly("http://127.0.0.1:2379");
     }
 
     @Test

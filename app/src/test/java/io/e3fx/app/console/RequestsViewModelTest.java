@@ -19,7 +19,7 @@ class RequestsViewModelTest {
 
     @BeforeEach
     void watch() {
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
     }
 
     @Test
@@ -55,10 +55,10 @@ class RequestsViewModelTest {
 
     @Test
     void defersUpdatesWhileHiddenWithoutLosingRequests() {
-        model.watchedProperty().set(false);
+        model.visibleProperty().set(false);
         model.accept(List.of(action(1, "/a")));
         assertThat(paths()).isEmpty();
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         assertThat(paths()).containsExactly("/v2/keys/a");
     }
 

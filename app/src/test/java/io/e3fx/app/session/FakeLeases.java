@@ -96,7 +96,7 @@ public final class FakeLeases implements LeaseAccess {
     @Override
     public synchronized Duration renew(long id) throws EtcdException {
         respond();
-        return Optional.ofNullable(leases.get(id)).map(Lease::granted).orElse(Duration.ZERO);
+        return Optional.ofNullable(leases.get(id)).map(Lease::grantedTtl).orElse(Duration.ZERO);
     }
 
     @Override

@@ -164,7 +164,7 @@ class KeyspacesTest {
             admin.accounts().apply(change);
         }
 
-        assertThat(client(access.as(ann, Accounts.UNKNOWN))
+        assertThat(client(access.withCredentials(ann, Accounts.UNKNOWN))
                         .count(TreePath.ROOT.range())
                         .value())
                 .isEqualTo(new KeyCount(1, Precision.AT_LEAST));
@@ -181,7 +181,7 @@ class KeyspacesTest {
     }
 
     private ClusterClient client(ConnectionSettings access) {
-        return closeLater(Clients.open(access, access.anyCluster()));
+        return closeLater(Clients.open(access, access.optionsForAnyCluster()));
     }
 
     private <T extends AutoCloseable> T closeLater(T resource) {
@@ -211,7 +211,7 @@ class KeyspacesTest {
 
     private ConnectionSettings access(MemberFlags flags) {
         return ConnectionSettings.of(kit.cluster(1, flags).endpoints())
-                .in(kit.environment())
+                .withEnvironment(kit.environment())
                 .with(ApiVersion.V3);
     }
 

@@ -64,7 +64,7 @@ public final class KitKeys extends RecordedKeys {
 
     /** Switches to the keyspace of this API. Call it first in a test. */
     public void use(ApiVersion api) {
-        access = ConnectionSettings.of(cluster.endpoints()).with(api).in(kit.environment());
+        access = ConnectionSettings.of(cluster.endpoints()).with(api).withEnvironment(kit.environment());
 
         client = Clients.open(access, access.options());
         keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
@@ -159,7 +159,7 @@ public final class KitKeys extends RecordedKeys {
     private Event writeAsOther(Write write) {
         return switch (otherKeys.write(write)) {
             case WriteOutcome.Applied(WriteEvent event) ->
-                Event.of(otherKeys.locate(event.node().key()).plain(), event);
+                Event.of(otherKeys.locate(event.node().key()).asPlainPath(), event);
             case WriteOutcome failure -> throw new AssertionError(failure);
         };
     }

@@ -56,7 +56,9 @@ class KubernetesGuardSamplingTest {
     @BeforeEach
     void connect() {
         session = new Session(
-                ConnectionSettings.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3),
+                ConnectionSettings.of(cluster.endpoints())
+                        .withEnvironment(kit.environment())
+                        .with(ApiVersion.V3),
                 _ -> {},
                 _ -> {},
                 _ -> requestCount.incrementAndGet());

@@ -39,7 +39,7 @@ class MemberAddressesIT {
     @Test
     @Timeout(120)
     void usesOnlyEnteredAddressEvenWhileItIsDown(@TempDir Path folder) throws Exception {
-        try (OneMember member = OneMember.ofEtcd(folder).awaitServing();
+        try (OneMember member = OneMember.ofEtcd(folder).awaitReady();
                 CuttableProxy mapping = new CuttableProxy()) {
             mapping.connect(member.port());
             Endpoint entered = Endpoint.parse(mapping.url());
@@ -63,8 +63,8 @@ class MemberAddressesIT {
     @Test
     @Timeout(120)
     void detectsSeparateClusterWithSameIdsByItsRevision(@TempDir Path folder) throws Exception {
-        try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
-                OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
+        try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitReady();
+                OneMember twin = member.twin(folder.resolve("twin")).awaitReady();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {
             var _ = Writes.applied(client, Write.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             Endpoint entered = Endpoint.parse(member.url());

@@ -35,12 +35,12 @@ class MemberProbesTest {
     void readsQuotaFromPrometheusMetrics() {
         String name = "etcd_server_quota_backend_bytes";
 
-        assertThat(Space.quotaIn("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))
+        assertThat(Space.parseQuota("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))
                 .hasValue(1L << 31);
-        assertThat(Space.quotaIn(name + " 2.68435456E8\n")).hasValue(1L << 28);
-        assertThat(Space.quotaIn(name + " -1\n")).hasValue(Long.MAX_VALUE);
-        assertThat(Space.quotaIn(name + " NaN\n")).isEmpty();
-        assertThat(Space.quotaIn("404 page not found")).isEmpty();
+        assertThat(Space.parseQuota(name + " 2.68435456E8\n")).hasValue(1L << 28);
+        assertThat(Space.parseQuota(name + " -1\n")).hasValue(Long.MAX_VALUE);
+        assertThat(Space.parseQuota(name + " NaN\n")).isEmpty();
+        assertThat(Space.parseQuota("404 page not found")).isEmpty();
     }
 
     @Test

@@ -29,7 +29,7 @@ class PathsAndRangesTest {
     void findPathIgnoresEarlierListingsForKeyNamedLikeDirectory() throws Exception {
         TreePath path = TreePath.of("/d/a");
         keys.putAll(Map.of("/d/a", "1", "/d/a/b", "2"));
-        assertThat(keys.findPath(path.key())).isEqualTo(path.own());
+        assertThat(keys.findPath(path.key())).isEqualTo(path.asOwnKey());
 
         assertThat(keys.findInTree(path.parent())).isPresent();
         keys.delete("/d/a/b");

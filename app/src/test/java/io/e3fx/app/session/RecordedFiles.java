@@ -17,7 +17,7 @@ public final class RecordedFiles {
             TreePath.of("foo"),
             TreePath.of("/a//b/"),
             TreePath.parse("\"/\"", '/'),
-            TreePath.of("/config").own(),
+            TreePath.of("/config").asOwnKey(),
             TreePath.parse("app:web/one", ':'),
             TreePath.parse("\"/\\xff\\x00\"", '/'),
             TreePath.of("/\u2060\ud83d\udc80"));

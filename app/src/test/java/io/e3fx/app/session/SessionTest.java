@@ -53,7 +53,10 @@ class SessionTest {
 
     @AutoClose
     private final Session session = new Session(
-            ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+            ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment()),
+            updates::add,
+            _ -> {},
+            _ -> {});
 
     @Test
     void reloadsOnConnectAndThenReportsEachChange() throws Exception {
@@ -118,7 +121,7 @@ class SessionTest {
 
     @Test
     void checkReportsMissingOrWrongCredentials() throws Exception {
-        ConnectionSettings nobody = ConnectionSettings.of(cluster.endpoints()).in(kit.environment());
+        ConnectionSettings nobody = ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment());
         session.start();
         awaitLive();
         assertThat(check(nobody).isUsable()).isTrue();
@@ -193,7 +196,7 @@ class SessionTest {
     void pollExitsQuietlyIfItsRequestsAreInterrupted() throws Exception {
         session.start();
         awaitLive();
-        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints()).in(kit.environment());
+        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment());
         try (ExecutorService interrupted = Executors.newThreadPerTaskExecutor(task -> new Thread(() -> {
             Thread.currentThread().interrupt();
             task.run();
@@ -213,7 +216,7 @@ class SessionTest {
                         Optional.of(new Credentials(user, password)),
                         Optional.empty(),
                         AddressMap.NONE)
-                .in(kit.environment());
+                .withEnvironment(kit.environment());
     }
 
     private CheckResult check(ConnectionSettings access) {

@@ -39,7 +39,7 @@ class SubtreeTest {
                 .extracting(KeyNode::path)
                 .containsExactly(TreePath.of("/a"), TreePath.of("/a/b"), TreePath.of("/a/d"), TreePath.of("/a/b/c"));
         assertThat(subtree.keys()).hasSize(2);
-        assertThat(DirectoryTree.stored(subtree)).hasSize(2);
+        assertThat(DirectoryTree.storedDirectories(subtree)).hasSize(2);
         assertThat(subtree.valueBytes()).isEqualTo(3);
         assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
     }
@@ -117,11 +117,11 @@ class SubtreeTest {
         keys.put("/a/b/c", "2");
         TreePath top = TreePath.of("/a");
         Subtree subtree = read("/a", FIVE);
-        assertThat(DirectoryTree.stored(subtree)).isEmpty();
-        assertThat(subtree.keys()).extracting(KeyNode::path).containsExactly(TreePath.of("/a/b/c"), top.own());
+        assertThat(DirectoryTree.storedDirectories(subtree)).isEmpty();
+        assertThat(subtree.keys()).extracting(KeyNode::path).containsExactly(TreePath.of("/a/b/c"), top.asOwnKey());
         assertThat(DirectoryTree.of(subtree, top))
                 .extracting(KeyNode::path)
-                .containsExactly(top, TreePath.of("/a/b"), TreePath.of("/a/b/c"), top.own());
+                .containsExactly(top, TreePath.of("/a/b"), TreePath.of("/a/b/c"), top.asOwnKey());
     }
 
     private Subtree read(String path, ReadBounds bounds) throws Exception {

@@ -179,7 +179,7 @@ class MainWindowTest {
         assertThat(palette(robot)).noneMatch(line -> line.title().equals("Save"));
         robot.push(KeyCode.F1);
         expect(() -> palette(robot).stream().anyMatch(line -> line.title().equals("Save")));
-        assertThat(palette(robot)).allMatch(line -> !line.keys().isEmpty());
+        assertThat(palette(robot)).allMatch(line -> !line.shortcut().isEmpty());
         robot.push(KeyCode.ESCAPE);
         expect(() -> !robot.lookup(".palette").query().isVisible());
     }

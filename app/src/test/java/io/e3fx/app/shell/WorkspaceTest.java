@@ -90,8 +90,8 @@ class WorkspaceTest {
                 kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());
-        KeyspaceSession.Opener opener = (feed, members, requests) ->
-                new Session(ConnectionSettings.of(UNREACHABLE).in(kit.environment()), feed, members, requests);
+        KeyspaceSession.Opener opener = (feed, members, requests) -> new Session(
+                ConnectionSettings.of(UNREACHABLE).withEnvironment(kit.environment()), feed, members, requests);
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
@@ -197,7 +197,7 @@ class WorkspaceTest {
         public void toast(String message) {}
 
         @Override
-        public void offer(String message, String action, Runnable run) {}
+        public void toastWithAction(String message, String action, Runnable run) {}
 
         @Override
         public void warn(String message) {}

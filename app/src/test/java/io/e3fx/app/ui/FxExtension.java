@@ -72,7 +72,7 @@ public final class FxExtension extends ApplicationExtension {
 
     /** Creates a mailbox that delivers its actions during the clock's {@code settle()}. */
     public static FxMailbox mailbox(VirtualScheduler clock) {
-        return new FxMailbox(clock, clock.include(Platform::runLater, FxExtension::flush)::execute);
+        return new FxMailbox(clock, clock.track(Platform::runLater, FxExtension::flush)::execute);
     }
 
     /** Makes this robot wait after each input until the clock's threads are idle. */
@@ -124,7 +124,7 @@ public final class FxExtension extends ApplicationExtension {
 
     @Override
     public FxRobot clickOn(PointQuery place, Motion motion, MouseButton... buttons) {
-        return IS_HEADLESS ? click(place, 1, buttons) : super.clickOn(found(place), motion, buttons);
+        return IS_HEADLESS ? click(place, 1, buttons) : super.clickOn(queriedOnFxThread(place), motion, buttons);
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class FxExtension extends ApplicationExtension {
 
     @Override
     public FxRobot doubleClickOn(PointQuery place, Motion motion, MouseButton... buttons) {
-        return IS_HEADLESS ? click(place, 2, buttons) : super.doubleClickOn(found(place), motion, buttons);
+        return IS_HEADLESS ? click(place, 2, buttons) : super.doubleClickOn(queriedOnFxThread(place), motion, buttons);
     }
 
     @Override
@@ -144,7 +144,7 @@ public final class FxExtension extends ApplicationExtension {
 
     @Override
     public FxRobot moveTo(PointQuery place, Motion motion) {
-        return super.moveTo(found(place), motion);
+        return super.moveTo(queriedOnFxThread(place), motion);
     }
 
     /** Sends the key events of each character without TestFX's pause of 75 ms between them. */
@@ -232,7 +232,7 @@ public final class FxExtension extends ApplicationExtension {
     }
 
     /** Recomputes the point on each query, because a menu may move while the mouse is moving towards it. */
-    private static PointQuery found(PointQuery place) {
+    private static PointQuery queriedOnFxThread(PointQuery place) {
         return new PointQueryBase() {
             @Override
             public Point2D query() {

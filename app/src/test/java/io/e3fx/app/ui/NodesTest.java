@@ -16,7 +16,7 @@ class NodesTest {
         Nodes.show(first, false);
         Nodes.show(second, false);
         HBox row = new HBox();
-        Nodes.fill(row, first, second, third);
+        Nodes.addLazily(row, first, second, third);
         assertThat(row.getChildren()).containsExactly(third);
         Nodes.show(second, true);
         Nodes.show(first, true);

@@ -120,9 +120,9 @@ class ComparisonPlanTest {
         here.put("/app/b", "1");
         here.put("/app/c", "1");
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
-        TaskReport report = run(differences.runFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
+        TaskReport report = run(differences.planFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
-        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
+        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
         assertThat(here.value("/app/a")).contains("2");
         assertThat(here.value("/app/b")).contains("1");
@@ -135,7 +135,7 @@ class ComparisonPlanTest {
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.SOURCE_ONLY);
         here.put("/app/a", "theirs");
-        assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
+        assertThat(run(differences.planFor(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
                 .matches(TaskFailure::isConflict);
         assertThat(here.value("/app/a")).contains("theirs");
@@ -180,7 +180,7 @@ class ComparisonPlanTest {
                         Kind.BLOCKED,
                         "/app/d",
                         Kind.BLOCKED));
-        assertThat(run(differences.runFor(differences.list().stream()
+        assertThat(run(differences.planFor(differences.list().stream()
                                 .map(KeyDifference::key)
                                 .collect(Collectors.toSet())))
                         .isAllDone())

@@ -28,9 +28,9 @@ class DeleteCountTest {
         Credentials user = cluster.addUser("u", "/d/own/");
         cluster.enableAuth();
         ConnectionSettings access = ConnectionSettings.of(cluster.endpoints())
-                .in(kit.environment())
+                .withEnvironment(kit.environment())
                 .with(ApiVersion.V3)
-                .as(user, Accounts.UNKNOWN);
+                .withCredentials(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
             assertThat(DeleteCounter.count(
                             session.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))

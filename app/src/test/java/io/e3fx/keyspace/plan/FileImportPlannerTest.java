@@ -46,7 +46,7 @@ class FileImportPlannerTest {
         keys.put("/t/a.json", "old");
         Plan plan = plan("d", "a.json");
         assertThat(PlanRows.of(plan))
-                .extracting(row -> row.target() + " " + row.item().place())
+                .extracting(row -> row.target() + " " + row.item().targetState())
                 .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
         assertThat(plan.unreadable().files()).isEmpty();
     }
@@ -99,7 +99,7 @@ class FileImportPlannerTest {
         FileImportPlanner files =
                 new FileImportPlanner(Stream.of(names).map(folder::resolve).toList(), LIMITS);
         return Transfer.into(Plan.Kind.IMPORT, files.names(), TreePath.of("/t"), '/')
-                .fault(_ -> false);
+                .validate(_ -> false);
     }
 
     private Plan plan(String... names) throws Exception {

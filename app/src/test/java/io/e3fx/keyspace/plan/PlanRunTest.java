@@ -55,7 +55,7 @@ class PlanRunTest {
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.doneCount()).isEqualTo(8);
-        assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 2 keys");
+        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Moved 2 keys");
         assertThat(keys.paths()).containsExactly("/b", "/b/l", "/b/x", "/b/x/k");
         assertThat(keys.value("/b/x/k")).contains("1");
     }
@@ -110,7 +110,7 @@ class PlanRunTest {
         keys.put("/b/d", "a key where a directory shall be");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(PlanRows.of(plan))
-                .extracting(row -> row.target() + " " + row.item().place())
+                .extracting(row -> row.target() + " " + row.item().targetState())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactlyInAnyOrder(
@@ -126,7 +126,7 @@ class PlanRunTest {
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
         assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
-        assertThat(plan.isPlain()).isFalse();
+        assertThat(plan.canSkipPreview()).isFalse();
         assertThat(PlanRows.of(plan))
                 .extracting(PlanRows.Row::target)
                 .containsExactly(TreePath.of("/b"), TreePath.of("/b/d"), TreePath.of("/b/d/k"));
@@ -153,7 +153,7 @@ class PlanRunTest {
         keys.put("/b/k", "old");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
-                        .map(choice -> plan.with(choice).tally().planned(Texts.load())))
+                        .map(choice -> plan.with(choice).tally().plannedText(Texts.load())))
                 .containsExactly("Create 1 key", "Create 1 key, update 1 key", "No changes");
         TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
@@ -174,9 +174,9 @@ class PlanRunTest {
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.with(OnExisting.OVERWRITE).tally().planned(Texts.load()))
+        assertThat(plan.with(OnExisting.OVERWRITE).tally().plannedText(Texts.load()))
                 .isEqualTo("Move 2 keys, overwriting 1 existing key");
-        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().done(Texts.load()))
+        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().doneText(Texts.load()))
                 .isEqualTo("Moved 2 keys, overwriting 1 existing key");
     }
 
@@ -206,7 +206,7 @@ class PlanRunTest {
                 plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b"))), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
-        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key");
+        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Created 1 key");
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
     }
 
@@ -272,8 +272,8 @@ class PlanRunTest {
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.corrupt()).containsExactly(Key.of("/a/k"));
-        assertThat(plan.isPlain()).isFalse();
+        assertThat(plan.keysWithLostBytes()).containsExactly(Key.of("/a/k"));
+        assertThat(plan.canSkipPreview()).isFalse();
         assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
     }
 
@@ -362,7 +362,7 @@ class PlanRunTest {
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/b/k"));
         assertThat(PlanRows.of(plan))
-                .extracting(row -> row.target().label() + " " + row.item().place())
+                .extracting(row -> row.target().label() + " " + row.item().targetState())
                 .containsExactly("/b FREE", "k FREE", "(/b) TAKEN");
     }
 }

@@ -28,9 +28,9 @@ class TtlRequestsTest {
     void readsOnlyPartOfLargeSelectionBeforeOpeningDialog() throws Exception {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
         keys.putMany(paths.size(), paths::get, "v");
-        assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
+        assertThat(probe(paths).mayExist()).as("an unread key may expire").isTrue();
         assertThat(keys.takeReads()).hasSize(ExpiringKeys.MAX_PROBED_PATHS);
-        assertThat(probe(paths.subList(0, ExpiringKeys.MAX_PROBED_PATHS)).isPossible())
+        assertThat(probe(paths.subList(0, ExpiringKeys.MAX_PROBED_PATHS)).mayExist())
                 .isFalse();
     }
 

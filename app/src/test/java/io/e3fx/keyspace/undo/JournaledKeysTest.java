@@ -425,8 +425,8 @@ class JournaledKeysTest {
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = journalHolder.journal().entries().getFirst();
-        assertThat(UndoRun.corrupt(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
-        assertThat(UndoRun.corrupt(entry, Direction.REDO)).isEmpty();
+        assertThat(UndoRun.corruptKeys(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
+        assertThat(UndoRun.corruptKeys(entry, Direction.REDO)).isEmpty();
     }
 
     @Test

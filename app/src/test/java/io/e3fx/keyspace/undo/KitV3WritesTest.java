@@ -22,7 +22,7 @@ class KitV3WritesTest extends V3WritesScenarios {
 
     @BeforeEach
     void connectToKit() {
-        connect(ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), (V3Client)
+        connect(ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment()), (V3Client)
                 cluster.otherClient(ApiVersion.V3));
     }
 

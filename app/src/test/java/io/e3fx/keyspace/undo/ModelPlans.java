@@ -115,7 +115,7 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());
-        Plan plan = preview.runFor(Set.copyOf(offered));
+        Plan plan = preview.planFor(Set.copyOf(offered));
         assertThat(plan.tally().counts())
                 .as("the confirmation of %s", name)
                 .isEqualTo(edits.stream()

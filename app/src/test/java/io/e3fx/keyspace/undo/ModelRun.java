@@ -264,7 +264,7 @@ final class ModelRun {
         }
         List<List<Edit>> groups = new ArrayList<>(verdict.applied());
         groups.addAll(verdict.preempted());
-        recorded.put(together.number(), new Recorded(groups, revision));
+        recorded.put(together.entryNumber(), new Recorded(groups, revision));
     }
 
     /**
@@ -445,7 +445,7 @@ final class ModelRun {
                         key,
                         Optional.of(shown.get(key)),
                         Optional.of(new Entry(value, shown.get(key).lease())));
-        long modRevision = read(TreePath.of(key).own()).modRevision();
+        long modRevision = read(TreePath.of(key).asOwnKey()).modRevision();
         return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
             WriteOutcome result = isNew
                     ? access.create(TreePath.of(free).key(), Bytes.of(value), new Ttl.Seconds(3600))
@@ -472,7 +472,7 @@ final class ModelRun {
                 true,
                 access -> new TtlRun(
                         access,
-                        SelectedRow.all(access, List.of(TreePath.of(key).own())),
+                        SelectedRow.all(access, List.of(TreePath.of(key).asOwnKey())),
                         change,
                         notice,
                         LIMITS,

@@ -56,7 +56,7 @@ abstract class MutationModelIT {
         long first = Long.getLong("e3fx.model.seed", new Random().nextInt(1_000_000));
         int count = Integer.getInteger("e3fx.model.seeds", 5);
         System.out.println("-De3fx.model.seed=" + first + " -De3fx.model.seeds=" + count);
-        try (OneMember member = startMember(folder).awaitServing();
+        try (OneMember member = startMember(folder).awaitReady();
                 CuttableProxy proxy = new CuttableProxy();
                 ModelCluster cluster = new ModelCluster(member.url());
                 Session session = session(proxy, "root")) {
@@ -86,7 +86,10 @@ abstract class MutationModelIT {
         try (TestKit kit = new TestKit()) {
             TestCluster destination = kit.cluster();
             try (Session target = new Session(
-                    ConnectionSettings.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
+                    ConnectionSettings.of(destination.endpoints()).withEnvironment(kit.environment()),
+                    _ -> {},
+                    _ -> {},
+                    _ -> {})) {
                 KeyAccess v2 = target.keys();
                 OperationLimits limits = OperationLimits.defaults();
                 Plan plan = new TreePlanner(v2, limits, InstantSource.system())

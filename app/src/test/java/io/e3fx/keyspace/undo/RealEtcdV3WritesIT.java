@@ -45,7 +45,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     static void start(@TempDir Path folder) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         member = OneMember.ofEtcdWithoutV2(folder);
-        member.awaitServing();
+        member.awaitReady();
     }
 
     @AfterAll
@@ -118,7 +118,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     void splitsTransactionsToFitLowerServerLimits(@TempDir Path folder) throws Exception {
         try (OneMember limited = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
                 Session there = session(ConnectionSettings.of(
-                        Endpoint.parseList(limited.awaitServing().url())))) {
+                        Endpoint.parseList(limited.awaitReady().url())))) {
             keys = journaled(there);
             assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
             assertThat(keys.findInTree(TreePath.of("/d"))).isPresent();
@@ -138,7 +138,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     void usesSingleTransactionIfServerLimitsAreRaised(@TempDir Path folder) throws Exception {
         try (OneMember raised = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=1000");
                 Session there = session(ConnectionSettings.of(
-                        Endpoint.parseList(raised.awaitServing().url())))) {
+                        Endpoint.parseList(raised.awaitReady().url())))) {
             keys = journaled(there);
 
             run(restore(1000, i -> "/d/" + i, 1, _ -> 0));

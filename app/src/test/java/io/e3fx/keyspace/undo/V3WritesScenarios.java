@@ -190,7 +190,7 @@ abstract class V3WritesScenarios {
         assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
                 .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
         assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
-        assertThat(plan(Kind.IMPORT, "/a/4", "/c").isPlain())
+        assertThat(plan(Kind.IMPORT, "/a/4", "/c").canSkipPreview())
                 .as("skips the preview")
                 .isFalse();
     }
@@ -348,7 +348,7 @@ abstract class V3WritesScenarios {
         assertAllDone(run(plan(Kind.MOVE, "/a", "/a/b")), 1);
         TaskReport report = run(plan(Kind.MOVE, "/a/b", "/d"));
 
-        assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 1 key");
+        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Moved 1 key");
         assertThat(List.of(value("/d"), value("/d/k"), value("/a/b"))).containsExactly("v", "below", "");
     }
 

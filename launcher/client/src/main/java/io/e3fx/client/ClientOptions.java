@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
  *     credentials
  * @param listener notified when each request starts and ends
  * @param cluster the only cluster whose responses are accepted; absent to accept any
- * @param writing decides whether writes are allowed
+ * @param writeRule decides whether writes are allowed
  * @param separator the path separator for v3 keys
  * @param tunnel carries all connections; absent for direct connections
  * @param userAgent the User-Agent header; e3fx members inject no client faults into requests with the default value
@@ -30,7 +30,7 @@ public record ClientOptions(
         Optional<String> certificateUser,
         RequestListener listener,
         Optional<ClusterIdentity> cluster,
-        WriteRule writing,
+        WriteRule writeRule,
         char separator,
         Optional<Tunnel> tunnel,
         Environment environment,
@@ -63,7 +63,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,
@@ -78,7 +78,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,
@@ -93,7 +93,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,
@@ -102,7 +102,17 @@ public record ClientOptions(
 
     public ClientOptions withCertificateUser(Optional<String> name) {
         return new ClientOptions(
-                limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment, userAgent);
+                limits,
+                credentials,
+                tls,
+                name,
+                listener,
+                cluster,
+                writeRule,
+                separator,
+                tunnel,
+                environment,
+                userAgent);
     }
 
     public ClientOptions withListener(RequestListener other) {
@@ -113,7 +123,7 @@ public record ClientOptions(
                 certificateUser,
                 other,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,
@@ -128,14 +138,14 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 Optional.of(identity),
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,
                 userAgent);
     }
 
-    public ClientOptions withWriting(WriteRule rule) {
+    public ClientOptions withWriteRule(WriteRule rule) {
         return new ClientOptions(
                 limits,
                 credentials,
@@ -158,14 +168,14 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 other,
                 environment,
                 userAgent);
     }
 
-    public ClientOptions in(Environment other) {
+    public ClientOptions withEnvironment(Environment other) {
         return new ClientOptions(
                 limits,
                 credentials,
@@ -173,7 +183,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 other,
@@ -192,7 +202,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 other,
                 tunnel,
                 environment,
@@ -211,7 +221,7 @@ public record ClientOptions(
                 certificateUser,
                 listener,
                 cluster,
-                writing,
+                writeRule,
                 separator,
                 tunnel,
                 environment,

@@ -27,23 +27,23 @@ public final class EndpointRotation {
         T execute(Endpoint endpoint) throws IOException, EtcdException, InterruptedException;
     }
 
-    private final WriteRule writing;
+    private final WriteRule writeRule;
     private volatile List<Endpoint> endpoints;
     private volatile Endpoint preferred;
 
     /**
      * Creates a rotation that initially prefers the first endpoint.
      *
-     * @param writing checked before each write
+     * @param writeRule checked before each write
      */
-    public EndpointRotation(List<Endpoint> endpoints, WriteRule writing) {
-        this.writing = writing;
+    public EndpointRotation(List<Endpoint> endpoints, WriteRule writeRule) {
+        this.writeRule = writeRule;
         this.endpoints = checked(endpoints);
         this.preferred = endpoints.getFirst();
     }
 
     /** Sets the endpoints for later requests. */
-    public void use(List<Endpoint> others) {
+    public void useEndpoints(List<Endpoint> others) {
         endpoints = checked(others);
     }
 
@@ -66,7 +66,7 @@ public final class EndpointRotation {
      * @throws RejectedException with {@link Reason#READ_ONLY}, without sending, for a write on a read-only connection
      */
     public <T> T execute(boolean isRead, Call<T> request) throws EtcdException, InterruptedException {
-        if (!isRead && !writing.allowsWrites()) {
+        if (!isRead && !writeRule.allowsWrites()) {
             throw new RejectedException(EtcdError.readOnly(), endpoints.getFirst());
         }
         List<Attempt> attempts = new ArrayList<>();

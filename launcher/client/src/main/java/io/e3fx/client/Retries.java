@@ -62,7 +62,7 @@ public final class Retries {
      * Returns a copy of this policy that waits for an unavailable cluster instead of failing at once. Use it for the
      * reads that follow a write.
      */
-    public Retries awaiting() {
+    public Retries awaitingCluster() {
         return new Retries(scheduler, timeout, true, isCancelled);
     }
 

@@ -28,8 +28,8 @@ public record BenchResult(double perSecond, double p50Micros, double p99Micros) 
                 median(rounds, BenchResult::p99Micros));
     }
 
-    private static double median(List<BenchResult> rounds, ToDoubleFunction<BenchResult> figure) {
-        double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
+    private static double median(List<BenchResult> rounds, ToDoubleFunction<BenchResult> metric) {
+        double[] sorted = rounds.stream().mapToDouble(metric).sorted().toArray();
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 }

@@ -36,7 +36,7 @@ public final class Generator implements AutoCloseable {
     private static final class Sender {
         private final BenchConnection connection;
         private final int responsesPerRequest;
-        private int missing;
+        private int pendingResponses;
         private long sentNanos;
 
         Sender(BenchConnection connection, int responsesPerRequest) {
@@ -45,7 +45,7 @@ public final class Generator implements AutoCloseable {
         }
 
         void send(byte[] request) throws IOException {
-            missing = responsesPerRequest;
+            pendingResponses = responsesPerRequest;
             sentNanos = System.nanoTime();
             connection.sendRequest(request);
         }
@@ -102,8 +102,8 @@ public final class Generator implements AutoCloseable {
      *
      * @throws IOException if a request is rejected or times out
      */
-    public BenchResult send(Duration time) throws IOException, InterruptedException {
-        long end = System.nanoTime() + time.toNanos();
+    public BenchResult send(Duration duration) throws IOException, InterruptedException {
+        long end = System.nanoTime() + duration.toNanos();
         return send(() -> System.nanoTime() < end
                 ? Optional.of(requests.get(random.nextInt(requests.size())))
                 : Optional.empty());
@@ -141,8 +141,8 @@ public final class Generator implements AutoCloseable {
         for (SelectionKey key : selector.selectedKeys()) {
             Attachment attached = (Attachment) key.attachment();
             int responses = attached.connection.receive();
-            attached.sender.missing -= responses;
-            if (responses > 0 && attached.sender.missing == 0) {
+            attached.sender.pendingResponses -= responses;
+            if (responses > 0 && attached.sender.pendingResponses == 0) {
                 recordLatency(System.nanoTime() - attached.sender.sentNanos);
                 finished += 1 - sendNext(attached.sender, source);
             }

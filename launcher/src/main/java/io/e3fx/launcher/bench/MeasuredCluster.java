@@ -67,7 +67,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
     }
 
     /** Returns false if the workload needs a follower and there is none. */
-    public final boolean has(Load load) {
+    public final boolean supports(Load load) {
         return !load.targetsFollower() || follower.isPresent();
     }
 

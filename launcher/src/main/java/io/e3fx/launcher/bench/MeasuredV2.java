@@ -20,13 +20,13 @@ final class MeasuredV2 extends MeasuredCluster {
         Endpoint member = memberFor(load);
         return switch (load) {
             case PUT, PUT_FOLLOWER -> generator(member, connections, puts(member));
-            case GET -> reading(member, connections, "");
-            case QUORUM_GET, QUORUM_GET_FOLLOWER -> reading(member, connections, "?quorum=true");
+            case GET -> reads(member, connections, "");
+            case QUORUM_GET, QUORUM_GET_FOLLOWER -> reads(member, connections, "?quorum=true");
             case TXN, WATCH, LEASE, RANGE -> throw new IllegalArgumentException(load + " is not a v2 workload");
         };
     }
 
-    private Generator reading(Endpoint member, int connections, String query) throws IOException, InterruptedException {
+    private Generator reads(Endpoint member, int connections, String query) throws IOException, InterruptedException {
         send(puts(leader()).getFirst());
         return generator(member, connections, List.of(request(member, "GET", "0" + query, "")));
     }

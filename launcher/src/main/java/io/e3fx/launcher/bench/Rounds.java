@@ -9,12 +9,12 @@ import java.util.List;
  * The number and length of the rounds in which a workload is measured.
  *
  * @param count the number of measured rounds; an additional warm-up round runs first
- * @param time the duration of one round on one cluster
+ * @param duration the duration of one round on one cluster
  */
-public record Rounds(int count, Duration time) {
+public record Rounds(int count, Duration duration) {
 
     public Rounds {
-        if (count < 1 || !time.isPositive()) {
+        if (count < 1 || !duration.isPositive()) {
             throw new IllegalArgumentException("the number of rounds and their duration must be positive");
         }
     }
@@ -31,7 +31,7 @@ public record Rounds(int count, Duration time) {
             }
             for (int round = 0; round <= count; round++) {
                 for (int i = 0; i < clusters.size(); i++) {
-                    BenchResult result = generators.get(i).send(time);
+                    BenchResult result = generators.get(i).send(duration);
                     if (round > 0) {
                         results.get(i).add(result);
                     }

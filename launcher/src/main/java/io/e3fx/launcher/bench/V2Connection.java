@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 /** An HTTP/1.1 connection that sends pre-encoded requests. */
 final class V2Connection extends BenchConnection {
     private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
-    private static final int STATUS_AT = "HTTP/1.1 ".length();
+    private static final int STATUS_OFFSET = "HTTP/1.1 ".length();
 
     V2Connection(Endpoint member, Optional<SSLContext> tls) throws IOException {
         super(member, tls, "http/1.1");
@@ -41,7 +41,7 @@ final class V2Connection extends BenchConnection {
             if (i - line <= 1) {
                 return consumeBody(received, start, i + 1, length);
             }
-            if (isLength(received, line)) {
+            if (isContentLength(received, line)) {
                 length = number(received, line + LENGTH.length);
             }
             line = i + 1;
@@ -57,7 +57,7 @@ final class V2Connection extends BenchConnection {
             return false;
         }
         received.position(body + length);
-        if (received.get(start + STATUS_AT) != '2') {
+        if (received.get(start + STATUS_OFFSET) != '2') {
             byte[] text = new byte[length];
             received.get(body, text);
             throw new IOException(member + " rejected a request: " + new String(text, StandardCharsets.UTF_8).strip());
@@ -65,7 +65,7 @@ final class V2Connection extends BenchConnection {
         return true;
     }
 
-    private static boolean isLength(ByteBuffer received, int line) {
+    private static boolean isContentLength(ByteBuffer received, int line) {
         for (int i = 0; i < LENGTH.length; i++) {
             if ((received.get(line + i) | 0x20) != (LENGTH[i] | 0x20)) {
                 return false;

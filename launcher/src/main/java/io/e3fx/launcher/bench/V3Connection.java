@@ -55,7 +55,7 @@ final class V3Connection extends BenchConnection {
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
     private final HpackDecoder decoder = new HpackDecoder(MAX_HEADER_BYTES, System::nanoTime);
     private int stream = -1;
-    private int used;
+    private int usedWindowBytes;
     private int remainingMessageBytes;
     private byte[] goodTrailers = {};
 
@@ -114,14 +114,14 @@ final class V3Connection extends BenchConnection {
      * Skips a DATA frame. Returns the number of messages that it completes on a streaming call, or 0 on a unary call.
      */
     private int consumeData(ByteBuffer received, int end) throws IOException {
-        used += end - received.position();
-        if (used > WINDOW / 2) {
-            windowUpdate(0, used);
+        usedWindowBytes += end - received.position();
+        if (usedWindowBytes > WINDOW / 2) {
+            windowUpdate(0, usedWindowBytes);
             if (calls == Calls.STREAMING) {
-                windowUpdate(stream, used);
+                windowUpdate(stream, usedWindowBytes);
             }
             flush();
-            used = 0;
+            usedWindowBytes = 0;
         }
         if (calls == Calls.UNARY) {
             return 0;
@@ -202,24 +202,24 @@ final class V3Connection extends BenchConnection {
         block.write(0x83); // :method: POST
         block.write(login.tls().isPresent() ? 0x87 : 0x86); // :scheme: https or http
         block.write(4);
-        text(block, path);
+        writeString(block, path);
         block.write(1);
-        text(block, authority);
+        writeString(block, authority);
         block.write(15);
         block.write(31 - 15);
-        text(block, "application/grpc");
+        writeString(block, "application/grpc");
         block.write(0);
-        text(block, "te");
-        text(block, "trailers");
+        writeString(block, "te");
+        writeString(block, "trailers");
         login.token().ifPresent(token -> {
             block.write(0);
-            text(block, "token");
-            text(block, token);
+            writeString(block, "token");
+            writeString(block, token);
         });
         return block.toByteArray();
     }
 
-    private static void text(ByteArrayOutputStream block, String text) {
+    private static void writeString(ByteArrayOutputStream block, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         // The length is an HPACK integer with a 7-bit prefix (RFC 7541, section 5.1).
         int rest = bytes.length;

@@ -98,7 +98,7 @@ public final class Main {
         try {
             return isCtl ? runV2(line, name, rest, console, environment) : line.execute(args);
         } catch (ParameterException e) {
-            return explain(e, console);
+            return reportUsageError(e, console);
         }
     }
 
@@ -111,17 +111,18 @@ public final class Main {
      * Builds the parser with only the called subcommand, to start faster. Help, completion and an unknown command need
      * all subcommands.
      */
-    private static CommandLine commandLine(Console console, Map<String, String> environment, String called) {
+    private static CommandLine commandLine(Console console, Map<String, String> environment, String commandName) {
         CommandLine line = new CommandLine(new E3fxCommand(console));
         Map<String, Supplier<Object>> commands = commands(CommandContext.of(console, environment));
-        boolean needsAll = !commands.containsKey(called) || called.equals(HELP) || called.equals(COMPLETION);
+        boolean needsAll =
+                !commands.containsKey(commandName) || commandName.equals(HELP) || commandName.equals(COMPLETION);
         commands.forEach((name, command) -> {
-            if (needsAll || name.equals(called)) {
+            if (needsAll || name.equals(commandName)) {
                 line.addSubcommand(name, command.get());
             }
         });
         addHelp(line);
-        if (needsAll || called.equals(CTL)) {
+        if (needsAll || commandName.equals(CTL)) {
             // Help, completion and ctl's fallback to v3 inspect etcdctl's commands. Add these commands after addHelp,
             // because they already have help options.
             line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
@@ -216,7 +217,7 @@ public final class Main {
         // Do not treat a value such as @home as an argument file. If an option is repeated, the last value wins.
         line.setExpandAtFiles(false);
         line.setOverwrittenOptionsAllowed(true);
-        line.setParameterExceptionHandler((problem, args) -> explain(problem, console));
+        line.setParameterExceptionHandler((problem, args) -> reportUsageError(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {
             String message = Optional.ofNullable(failure.getMessage()).orElse(failure.toString());
             boolean isOurs = failure instanceof CommandFailure
@@ -232,19 +233,19 @@ public final class Main {
     }
 
     /** Returns the error message for an unknown command or an unexpected argument. */
-    private static String noCommand(CommandLine line, String name) {
+    private static String unknownCommandMessage(CommandLine line, String name) {
         if (line.getSubcommands().isEmpty()) {
             return "unexpected argument '" + name + "' for '"
                     + line.getCommandSpec().name() + "'";
         }
         return "unknown command '" + name + "'"
-                + SimilarWord.to(name, line.getSubcommands().keySet())
+                + SimilarWord.closest(name, line.getSubcommands().keySet())
                         .map(near -> ": did you mean '" + near + "'?")
                         .orElse("");
     }
 
     /** Prints a usage error and a pointer to the help, and returns the exit status. */
-    private static int explain(ParameterException problem, Console console) {
+    private static int reportUsageError(ParameterException problem, Console console) {
         CommandSpec command = problem.getCommandLine().getCommandSpec();
         boolean isCtl = command.qualifiedName().startsWith("e3fx " + CTL);
         if (problem instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
@@ -254,7 +255,7 @@ public final class Main {
                 console.err().println("Try: " + command.qualifiedName() + " --help");
                 return Ctl.status(problem);
             }
-            console.err().println("e3fx: " + noCommand(problem.getCommandLine(), name));
+            console.err().println("e3fx: " + unknownCommandMessage(problem.getCommandLine(), name));
             console.err().println("Try: e3fx help");
             return ExitCode.USAGE;
         }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class MakeCaches {
     private static final String COMMAND = "command";
-    private static final String WINDOW = "window";
+    private static final String APP = "window";
     private static final Pattern APP_ONLY = Pattern.compile("(app|atlantafx|controlsfx|dbus|jna)-.*");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -93,13 +93,13 @@ public final class MakeCaches {
             node.addAll(nodeArguments);
             boolean hasNode = run("node", node);
             boolean hasCommand = make(COMMAND, List.of(CommandTrainingRun.class.getName()));
-            return makeWindow() && hasCommand && hasNode;
+            return makeAppCache() && hasCommand && hasNode;
         } finally {
             Folders.delete(scratch);
         }
     }
 
-    private boolean makeWindow() throws IOException, InterruptedException {
+    private boolean makeAppCache() throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("-Dglass.platform=Headless", "-Dprism.order=sw"));
         String javafx =
                 System.getProperty("e3fx.javafx", jars.resolveSibling("javafx").toString());
@@ -108,7 +108,7 @@ public final class MakeCaches {
         }
         arguments.add("io.e3fx.app.AotTrainingRun");
         arguments.add(Files.createDirectory(scratch.resolve("home")).toString());
-        return make(WINDOW, arguments);
+        return make(APP, arguments);
     }
 
     private boolean make(String program, List<String> arguments) throws IOException, InterruptedException {
@@ -145,7 +145,7 @@ public final class MakeCaches {
             return jars + "\\*";
         }
         try (Stream<Path> files = Files.list(jars)) {
-            return files.filter(file -> program.equals(WINDOW)
+            return files.filter(file -> program.equals(APP)
                             || !APP_ONLY.matcher(file.getFileName().toString()).matches())
                     .map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))

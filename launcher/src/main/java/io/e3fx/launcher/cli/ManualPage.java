@@ -24,12 +24,12 @@ public final class ManualPage {
 
     private static void addHelp(StringBuilder page, CommandLine line) {
         page.append(".SH \"").append(line.getCommandSpec().qualifiedName()).append("\"\n.nf\n");
-        line.getUsageMessage(Ansi.OFF).lines().map(ManualPage::literal).forEach(page::append);
+        line.getUsageMessage(Ansi.OFF).lines().map(ManualPage::escapeLine).forEach(page::append);
         page.append(".fi\n");
     }
 
     /** Escapes a line for roff, which would interpret a leading dot or apostrophe as a directive. */
-    private static String literal(String line) {
+    private static String escapeLine(String line) {
         return "\\&" + line.replace("\\", "\\e").replace("-", "\\-") + "\n";
     }
 }

@@ -52,13 +52,13 @@ public final class AuthSetup {
     }
 
     private static List<MemberLayout> serving(LocalCluster cluster) throws ClusterException {
-        List<MemberLayout> serving = cluster.all().stream()
+        List<MemberLayout> serving = cluster.processes().stream()
                 .filter(NodeProcess::isServing)
                 .map(NodeProcess::member)
                 .toList();
         if (serving.isEmpty() || !cluster.quorum().hasMajority()) {
             List<String> lines = new ArrayList<>(List.of("cannot enable auth without a quorum"));
-            cluster.all().forEach(process -> process.notReadyReason().ifPresent(lines::add));
+            cluster.processes().forEach(process -> process.notReadyReason().ifPresent(lines::add));
             throw new ClusterException(String.join("\n", lines));
         }
         return serving;

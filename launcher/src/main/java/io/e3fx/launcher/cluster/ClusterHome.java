@@ -118,7 +118,7 @@ public record ClusterHome(Path root) {
     public static OtherClusterPorts portsOfOtherClusters(Path folder) throws IOException {
         Path own = folder.toAbsolutePath();
         Map<Integer, String> owners = new HashMap<>();
-        for (KnownCluster other : clustersIn(OtherClusterPorts.clusters(own))) {
+        for (KnownCluster other : clustersIn(OtherClusterPorts.clustersFolder(own))) {
             if (!other.folder().equals(own)) {
                 for (MemberPorts ports : other.ports()) {
                     owners.putIfAbsent(ports.clientPort(), other.name());

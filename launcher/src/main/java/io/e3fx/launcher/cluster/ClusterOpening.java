@@ -42,15 +42,15 @@ import java.util.concurrent.TimeoutException;
  *
  * @param lock held until the channel is closed
  * @param cluster the updated cluster record
- * @param shifts the events that report unavailable ports
- * @param found the processes that a previous owner left running, by member name
+ * @param portShifts the events that report unavailable ports
+ * @param runningProcesses the processes that a previous owner left running, by member name
  */
 record ClusterOpening(
         ClusterFiles files,
         FileChannel lock,
         ClusterRecord cluster,
-        List<ClusterEvent> shifts,
-        Map<String, ProcessHandle> found) {
+        List<ClusterEvent> portShifts,
+        Map<String, ProcessHandle> runningProcesses) {
 
     /** How long orphaned members may take to exit and release their ports. */
     private static final Duration ORPHANS_DEADLINE = Duration.ofSeconds(6);
@@ -58,8 +58,8 @@ record ClusterOpening(
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     ClusterOpening {
-        shifts = List.copyOf(shifts);
-        found = Map.copyOf(found);
+        portShifts = List.copyOf(portShifts);
+        runningProcesses = Map.copyOf(runningProcesses);
     }
 
     /**
@@ -137,20 +137,21 @@ record ClusterOpening(
         ClusterRecord wanted = spec.initialRecord(stored);
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
-        if (spec.from().isPresent()) {
-            settings = settings.withMemory(
-                    spec.from().get().check(settings.memory(), wanted.members().size()));
+        if (spec.snapshot().isPresent()) {
+            settings = settings.withMemory(spec.snapshot()
+                    .get()
+                    .check(settings.memory(), wanted.members().size()));
         }
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
-        try (ClustersLock _ = ClustersLock.take(files.clusters())) {
+        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             PortPlan plan = PortPlan.bootstrapping(
                     wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Seeding.begin(files, spec);
             Files.deleteIfExists(secrets(folder, cluster).authMarker());
             Files.deleteIfExists(files.initialSnapshot());
-            if (spec.from().isPresent()) {
-                spec.from().get().copyTo(files.initialSnapshot());
+            if (spec.snapshot().isPresent()) {
+                spec.snapshot().get().copyTo(files.initialSnapshot());
             }
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), Map.of());
@@ -160,33 +161,33 @@ record ClusterOpening(
     private static ClusterOpening reopen(
             ClusterFiles files, FileChannel lock, ClusterRecord stored, Set<String> starting)
             throws IOException, ClusterException, InterruptedException {
-        Map<String, ProcessHandle> found = find(stored, files.runs());
+        Map<String, ProcessHandle> runningProcesses = findProcesses(stored, files.processTable());
         if (!files.isDetached()) {
-            awaitExit(found.values());
-            found = Map.of();
+            awaitExit(runningProcesses.values());
+            runningProcesses = Map.of();
         }
         Set<String> toCheck = new LinkedHashSet<>(starting);
         toCheck.retainAll(stored.ports().keySet());
-        toCheck.removeAll(found.keySet());
+        toCheck.removeAll(runningProcesses.keySet());
         if (files.hasOwner()) {
             awaitPorts(stored, toCheck);
         }
-        if (toCheck.stream().map(stored::entry).noneMatch(ClusterRecord.Entry::isDisplaced)
+        if (toCheck.stream().map(stored::entry).noneMatch(ClusterRecord.Entry::isPortShifted)
                 && !PortPlan.isAnyBusy(stored.ports(), toCheck, PortProbe.ofLoopback())) {
-            return new ClusterOpening(files, lock, stored, List.of(), found);
+            return new ClusterOpening(files, lock, stored, List.of(), runningProcesses);
         }
-        try (ClustersLock _ = ClustersLock.take(files.clusters())) {
+        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             PortPlan plan = PortPlan.restarting(
                     stored, toCheck, ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.ofLoopback());
             ClusterRecord cluster = plan.applyTo(stored);
             // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
-            return new ClusterOpening(files, lock, cluster, plan.shifts(), found);
+            return new ClusterOpening(files, lock, cluster, plan.shifts(), runningProcesses);
         }
     }
 
     private static void requireCompatible(ClusterRecord stored, ClusterSpec spec, String name) throws ClusterException {
-        if (spec.from().isPresent()) {
+        if (spec.snapshot().isPresent()) {
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"
                             + " cluster with --fresh, which deletes its data");
@@ -236,14 +237,14 @@ record ClusterOpening(
                 ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
     }
 
-    private static Map<String, ProcessHandle> find(ClusterRecord stored, ProcessTable runs) {
-        Map<String, ProcessHandle> found = new LinkedHashMap<>();
+    private static Map<String, ProcessHandle> findProcesses(ClusterRecord stored, ProcessTable runs) {
+        Map<String, ProcessHandle> runningProcesses = new LinkedHashMap<>();
         for (ClusterRecord.Entry member : stored.members()) {
             runs.run(member.name())
                     .flatMap(run -> run.process().find())
-                    .ifPresent(process -> found.put(member.name(), process));
+                    .ifPresent(process -> runningProcesses.put(member.name(), process));
         }
-        return found;
+        return runningProcesses;
     }
 
     /** Waits for orphaned members to exit. Kills those that are paused or miss the deadline. */
@@ -291,7 +292,7 @@ record ClusterOpening(
         }
         // Keep other processes from deleting the directory until its lock file is locked, because locking a deleted
         // file has no effect.
-        try (ClustersLock _ = ClustersLock.take(files.clusters())) {
+        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             Files.createDirectories(files.folder());
             return lockFile(files);
         }

@@ -90,7 +90,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 lastFaults.remove(member);
                 yield member + " was resumed";
             }
-            case ClusterCommand.Lead(var member) -> lead(cluster.layout().member(member));
+            case ClusterCommand.Lead(var member) ->
+                transferLeadership(cluster.layout().member(member));
             case ClusterCommand.Isolate(var member, var duration) -> {
                 admin(target(member, command)).isolate(duration);
                 cluster.emit(new ClusterEvent.Isolated(member, duration));
@@ -118,7 +119,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 yield member + " was wiped and has rejoined as a new member";
             }
             case ClusterCommand.Down() -> {
-                cluster.endWithOwner();
+                cluster.stopWithOwner();
                 cluster.stop();
                 down.countDown();
                 yield ALL_STOPPED;
@@ -126,16 +127,17 @@ final class CommandHandler implements ClusterCommand.Receiver {
         };
     }
 
-    static String lead(MemberLayout member) throws ClusterException, InterruptedException {
-        MemberAdmin.of(member).lead();
+    static String transferLeadership(MemberLayout member) throws ClusterException, InterruptedException {
+        MemberAdmin.of(member).takeLeadership();
         return member.name() + " is the leader";
     }
 
     private String inject(ClusterCommand.Inject command) throws ClusterException, InterruptedException {
         List<NodeProcess> targets = command.member()
                 .map(name -> List.of(cluster.member(name)))
-                .orElseGet(() ->
-                        cluster.all().stream().filter(NodeProcess::isAwake).toList());
+                .orElseGet(() -> cluster.processes().stream()
+                        .filter(NodeProcess::isAwake)
+                        .toList());
         List<String> results = new ArrayList<>();
         boolean hasFailed = false;
         for (NodeProcess process : targets) {
@@ -167,7 +169,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
 
     private String healAll() throws ClusterException, InterruptedException {
         List<String> problems = new ArrayList<>();
-        for (NodeProcess process : cluster.all()) {
+        for (NodeProcess process : cluster.processes()) {
             if (process.isRunning()) {
                 try {
                     var _ = heal(process.member().name());

@@ -56,7 +56,7 @@ final class DiskSpaceWait {
             when isCausedByFullDisk(died, usableBytes) -> {
                 Restart last = restarts.get(died.member());
                 Duration pause = last == null ? FIRST_PAUSE : last.pause();
-                restarts.put(died.member(), new Restart(true, nowNanos + pause.toNanos(), longer(pause)));
+                restarts.put(died.member(), new Restart(true, nowNanos + pause.toNanos(), nextBackoff(pause)));
                 return true;
             }
             // A manual stop, removal, wipe or start cancels the automatic restart.
@@ -103,7 +103,7 @@ final class DiskSpaceWait {
         return DISK_FULL.stream().anyMatch(message::contains);
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextBackoff(Duration pause) {
         Duration twice = pause.multipliedBy(2);
         return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
     }

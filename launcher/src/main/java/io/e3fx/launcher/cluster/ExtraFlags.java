@@ -97,8 +97,9 @@ public final class ExtraFlags {
                                 "-Dstderr.encoding=UTF-8"),
                         arguments);
         try {
-            Process process =
-                    NodeCommand.process(command).redirectErrorStream(true).start();
+            Process process = NodeCommand.processBuilder(command)
+                    .redirectErrorStream(true)
+                    .start();
             String output = awaitOutput(process, CHECK_TIMEOUT);
             List<String> errors = output.lines()
                     .filter(line -> !line.contains(" has no effect"))

@@ -55,7 +55,7 @@ final class Housekeeping implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(INTERVAL);
-                cluster.all().forEach(NodeProcess::rotateLog);
+                cluster.processes().forEach(NodeProcess::rotateLog);
                 renewCertificates(Instant.now());
                 waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
             }

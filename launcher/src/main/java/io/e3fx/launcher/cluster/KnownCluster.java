@@ -47,7 +47,7 @@ public final class KnownCluster {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private static final ClientLimits QUICK =
+    private static final ClientLimits PROBE_LIMITS =
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
     private static final String NOTHING_RAN =
@@ -94,7 +94,7 @@ public final class KnownCluster {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
         ClusterStatus.Ownership ownership = ownership();
-        ProcessTable runs = files.runs();
+        ProcessTable runs = files.processTable();
         List<ClusterStatus.ObservedMember> members = new ArrayList<>();
         for (MemberLayout member : layout.members()) {
             members.add(new ClusterStatus.ObservedMember(
@@ -138,7 +138,7 @@ public final class KnownCluster {
     public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
         if (command instanceof ClusterCommand.Lead(var member)) {
             // A leadership transfer needs only the member's admin API, so it is not sent to the owner.
-            return CommandHandler.lead(readStatus().layout().member(member));
+            return CommandHandler.transferLeadership(readStatus().layout().member(member));
         }
         Optional<OwnerLink> owner = OwnerLink.find(files);
         Optional<String> response = owner.isPresent() ? owner.get().send(command) : Optional.empty();
@@ -221,7 +221,7 @@ public final class KnownCluster {
         for (ClusterStatus.ObservedMember member : observed.members()) {
             if (member.state() instanceof ProcessState.Up) {
                 Optional<SpaceQuota> quota = new MemberAdmin(
-                                member.member(), observed.layout().access().withHandshake(QUICK))
+                                member.member(), observed.layout().access().withHandshakeTimeout(PROBE_LIMITS))
                         .quota();
                 if (quota.isPresent()) {
                     return new StorageStatus(name(), quota, isDiskFull);
@@ -285,7 +285,7 @@ public final class KnownCluster {
      * can take ownership during the deletion. A process that opens the directory afterwards creates a new cluster.
      */
     private void deleteFolder(FileChannel own) throws IOException, ClusterException, InterruptedException {
-        try (ClustersLock _ = ClustersLock.take(files.clusters())) {
+        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             own.close();
             Files.deleteIfExists(files.lock());
             Files.deleteIfExists(folder);

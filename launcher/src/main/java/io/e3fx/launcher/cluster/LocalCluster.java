@@ -87,7 +87,7 @@ public final class LocalCluster implements AutoCloseable {
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
         ClientOptions options =
-                layout.access().guestOptions().withLimits(layout.access().withHandshake(HEALTH_LIMITS));
+                layout.access().guestOptions().withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
         // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), options);
@@ -144,13 +144,13 @@ public final class LocalCluster implements AutoCloseable {
 
     private void begin() throws IOException {
         try {
-            if (opening.found().isEmpty()) {
+            if (opening.runningProcesses().isEmpty()) {
                 // No member is running, perhaps after a reboot, so any detached marker is stale.
                 opening.files().clearDetached();
             }
-            opening.shifts().forEach(this::emit);
+            opening.portShifts().forEach(this::emit);
             layout.members().forEach(this::portsAssigned);
-            opening.found().forEach((name, found) -> member(name).adopt(found));
+            opening.runningProcesses().forEach((name, found) -> member(name).adopt(found));
             opening.files().saveOwner(layout.endpoints());
             ownerPort.open();
             leaderWatch.start();
@@ -173,7 +173,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws ClusterException if the cluster is closed before or during the call
      */
     public void start() throws ClusterException {
-        for (NodeProcess process : all()) {
+        for (NodeProcess process : processes()) {
             if (changes.mayRun(process.member())) {
                 process.start();
             }
@@ -194,7 +194,7 @@ public final class LocalCluster implements AutoCloseable {
      *     closed during the wait
      */
     public void awaitReady(Duration gracePeriod) throws ClusterException, InterruptedException {
-        List<NodeProcess> settled = new ArrayList<>(all());
+        List<NodeProcess> settled = new ArrayList<>(processes());
         settled.removeIf(process -> changes.isUnfinished(process.member().name()));
         awaitStart(settled, gracePeriod, StartWait.NO_TIMEOUT);
         if (closed.get()) {
@@ -222,7 +222,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Deletes the initial snapshot once all initial members have restored it. */
     private void dropInitialSnapshot() {
-        if (all().stream().allMatch(NodeProcess::isServing)) {
+        if (processes().stream().allMatch(NodeProcess::isServing)) {
             try {
                 Files.deleteIfExists(opening.files().initialSnapshot());
             } catch (IOException _) {
@@ -246,7 +246,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Returns the client endpoints of the members that are running and not paused. */
     public List<Endpoint> endpoints() {
-        return all().stream()
+        return processes().stream()
                 .filter(NodeProcess::isAwake)
                 .map(process -> process.member().endpoint())
                 .toList();
@@ -254,7 +254,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Counts the members that are running and not paused. */
     public Quorum quorum() {
-        List<NodeProcess> now = all();
+        List<NodeProcess> now = processes();
         return new Quorum(
                 now.size(), (int) now.stream().filter(NodeProcess::isAwake).count());
     }
@@ -274,7 +274,7 @@ public final class LocalCluster implements AutoCloseable {
      * counts as stopped.
      */
     public ProcessState status(String member) {
-        return all().stream()
+        return processes().stream()
                 .filter(process -> process.member().name().equals(member))
                 .findFirst()
                 .map(NodeProcess::status)
@@ -316,11 +316,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
-        MembersShutdown.stop(all());
+        MembersShutdown.stop(processes());
     }
 
     /**
-     * Detaches the cluster, so that its members outlive this owner. {@link #endWithOwner} or a {@code down} command
+     * Detaches the cluster, so that its members outlive this owner. {@link #stopWithOwner} or a {@code down} command
      * reverts this.
      *
      * @throws ClusterException if the marker file cannot be written
@@ -334,7 +334,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Clears the detached marker, so that the members exit with this owner. */
-    public void endWithOwner() throws ClusterException {
+    public void stopWithOwner() throws ClusterException {
         try {
             opening.files().clearDetached();
         } catch (IOException e) {
@@ -350,7 +350,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Stops all members, even if the cluster is detached, and releases ownership. */
     public void stopAndClose() {
         try {
-            endWithOwner();
+            stopWithOwner();
         } catch (ClusterException _) {
             // A leftover detached marker is harmless: the next owner finds no running member and clears it.
         }
@@ -368,14 +368,14 @@ public final class LocalCluster implements AutoCloseable {
             return;
         }
         // Forbid further starts first, so that no other thread can restart a member after it is stopped.
-        all().forEach(NodeProcess::retire);
+        processes().forEach(NodeProcess::retire);
         signalChange();
         handler.close();
         ownerPort.close();
         housekeeping.close();
         leaderWatch.interrupt();
         boolean stopsAll = stopsEvenIfDetached || !isDetached();
-        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(all());
+        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(processes());
         client.close();
         deliveries.close();
         try {
@@ -391,7 +391,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Returns a copy of the list of member processes, in member order. */
-    List<NodeProcess> all() {
+    List<NodeProcess> processes() {
         synchronized (members) {
             return List.copyOf(members.values());
         }
@@ -408,7 +408,7 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @throws ClusterException if the entry cannot be saved, or the cluster is closed
      */
-    void put(ClusterRecord.Entry entry) throws ClusterException {
+    void putEntry(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
             if (closed.get()) {
                 throw new ClusterException("the cluster was closed: open it again");
@@ -426,7 +426,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Removes a member from {@code cluster.json} and from the process table. Its process must have exited. */
-    void forget(String name) throws ClusterException {
+    void removeEntry(String name) throws ClusterException {
         synchronized (members) {
             saveRecord(record.without(name));
             members.remove(name);
@@ -460,7 +460,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private List<Endpoint> servingEndpoints() {
-        return all().stream()
+        return processes().stream()
                 .filter(NodeProcess::isServing)
                 .map(process -> process.member().endpoint())
                 .toList();

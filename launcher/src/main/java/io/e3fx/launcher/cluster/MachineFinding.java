@@ -6,10 +6,10 @@ import java.util.Optional;
  * The result of one check of {@code e3fx doctor}. Immutable.
  *
  * @param check the short name of the check
- * @param what a description of the result
+ * @param message a description of the result
  * @param remedy the suggested fix, if any
  */
-public record MachineFinding(String check, Verdict verdict, String what, Optional<String> remedy) {
+public record MachineFinding(String check, Verdict verdict, String message, Optional<String> remedy) {
 
     public enum Verdict {
         OK,
@@ -19,15 +19,15 @@ public record MachineFinding(String check, Verdict verdict, String what, Optiona
         FAIL
     }
 
-    public static MachineFinding ok(String check, String what) {
-        return new MachineFinding(check, Verdict.OK, what, Optional.empty());
+    public static MachineFinding ok(String check, String message) {
+        return new MachineFinding(check, Verdict.OK, message, Optional.empty());
     }
 
-    public static MachineFinding warn(String check, String what, String remedy) {
-        return new MachineFinding(check, Verdict.WARN, what, Optional.of(remedy));
+    public static MachineFinding warn(String check, String message, String remedy) {
+        return new MachineFinding(check, Verdict.WARN, message, Optional.of(remedy));
     }
 
-    public static MachineFinding fail(String check, String what, String remedy) {
-        return new MachineFinding(check, Verdict.FAIL, what, Optional.of(remedy));
+    public static MachineFinding fail(String check, String message, String remedy) {
+        return new MachineFinding(check, Verdict.FAIL, message, Optional.of(remedy));
     }
 }

@@ -41,9 +41,9 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /** Transfers leadership to the member and waits for the transfer to complete. */
-    void lead() throws ClusterException, InterruptedException {
+    void takeLeadership() throws ClusterException, InterruptedException {
         var _ = call("cannot become the leader", admin -> {
-            admin.lead();
+            admin.takeLeadership();
             return true;
         });
     }
@@ -83,12 +83,12 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /** Delays the member's peer traffic, replacing any earlier delay. */
-    void slow(Duration by, Duration duration) throws ClusterException, InterruptedException {
-        Effect delay = new Effect.Delay(by);
+    void slow(Duration latency, Duration duration) throws ClusterException, InterruptedException {
+        Effect delay = new Effect.Delay(latency);
         var _ = call("cannot be slowed down", admin -> {
             List<MemberFault> before = admin.faults().faults();
             if (before.stream().anyMatch(fault -> isOtherDelay(fault, delay))) {
-                replace(admin, before);
+                replacePeerFaults(admin, before);
             }
             return admin.inject(delay, duration);
         });
@@ -110,7 +110,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     void heal() throws ClusterException, InterruptedException {
         var _ = call("cannot be healed", admin -> {
             MemberFaults left = admin.heal();
-            return left.isNone() ? left : admin.shiftClock(Duration.ZERO);
+            return left.hasNoActiveFaults() ? left : admin.shiftClock(Duration.ZERO);
         });
     }
 
@@ -125,7 +125,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
      * clear all peer faults at once, so this method injects the other faults again. It restores only those that apply
      * to all peers.
      */
-    private static void replace(AdminClient admin, List<MemberFault> before)
+    private static void replacePeerFaults(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {
         var _ = admin.healPeers();
         for (MemberFault fault : before) {

@@ -107,7 +107,7 @@ final class MemberChanges {
                 switch (change.get()) {
                     case Unfinished.Joining _ -> join(name);
                     case Unfinished.Leaving(var id) -> leave(name, Optional.of(id));
-                    case Unfinished.Wiping(var id) -> renew(name, Optional.of(id));
+                    case Unfinished.Wiping(var id) -> wipeAndRejoin(name, Optional.of(id));
                 }
             }
         } catch (MemberList.NotAcceptedException e) {
@@ -137,7 +137,7 @@ final class MemberChanges {
             try {
                 join(name);
             } catch (MemberList.NotAcceptedException e) {
-                cluster.forget(name);
+                cluster.removeEntry(name);
                 throw new ClusterException(e.message(), e);
             }
             return name;
@@ -152,12 +152,12 @@ final class MemberChanges {
      */
     private void register(String name) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
-        try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
+        try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
             PortPlan plan = PortPlan.joining(
                     cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
-            cluster.put(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
+            cluster.putEntry(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
             cluster.emit(new ClusterEvent.PortsAssigned(name, ports));
         } catch (IOException e) {
             throw new ClusterException("cannot use " + ClusterException.reason(e), e);
@@ -200,7 +200,7 @@ final class MemberChanges {
             if (id.isPresent()) {
                 cluster.updateEntry(entry.withChange(new Unfinished.Wiping(id.get())));
             }
-            undoIfRejected(entry, () -> renew(name, id));
+            undoIfRejected(entry, () -> wipeAndRejoin(name, id));
         } finally {
             changeLock.unlock();
         }
@@ -227,7 +227,7 @@ final class MemberChanges {
     /** Adds the member to the cluster if necessary, starts it, and waits until it is ready. */
     private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
-        if (others(name).add(member.peerUrl())) {
+        if (memberListViaPeers(name).add(member.peerUrl())) {
             cluster.emit(new ClusterEvent.Added(name, member.endpoint()));
         }
         NodeProcess process = cluster.member(name);
@@ -247,20 +247,20 @@ final class MemberChanges {
         deleteData(member);
         try {
             Folders.delete(member.logFile());
-            Folders.delete(NodeLog.older(member.logFile()));
+            Folders.delete(NodeLog.rotatedFile(member.logFile()));
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
-        cluster.forget(name);
+        cluster.removeEntry(name);
         cluster.emit(new ClusterEvent.Removed(name));
     }
 
-    private void renew(String name, Optional<String> id)
+    private void wipeAndRejoin(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         unregister(name, id);
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
-        cluster.put(cluster.record().entry(name).joining());
+        cluster.putEntry(cluster.record().entry(name).joining());
         cluster.emit(new ClusterEvent.Wiped(name));
         try {
             join(name);
@@ -275,9 +275,9 @@ final class MemberChanges {
     private void unregister(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         if (id.isPresent()) {
-            others(name).remove(id.get());
+            memberListViaPeers(name).remove(id.get());
         }
-        cluster.member(name).leave(LEAVE_DEADLINE);
+        cluster.member(name).awaitExitOrStop(LEAVE_DEADLINE);
     }
 
     private static void deleteData(MemberLayout member) throws ClusterException {
@@ -304,7 +304,7 @@ final class MemberChanges {
             }
         }
         URI peerUrl = cluster.layout().member(entry.name()).peerUrl();
-        return others(entry.name()).id(peerUrl);
+        return memberListViaPeers(entry.name()).id(peerUrl);
     }
 
     private static String newName(ClusterRecord record, Optional<String> wanted) throws ClusterException {
@@ -336,7 +336,7 @@ final class MemberChanges {
         Optional<ClusterRejection> rejection = change.rejection(
                 name,
                 othersOf(name).stream().map(MemberLayout::name).toList(),
-                serving(name).stream().map(MemberLayout::name).toList());
+                servingPeers(name).stream().map(MemberLayout::name).toList());
         if (rejection.isPresent()) {
             throw new ClusterException(rejection.get());
         }
@@ -348,13 +348,13 @@ final class MemberChanges {
                 .toList();
     }
 
-    private List<MemberLayout> serving(String name) throws InterruptedException {
+    private List<MemberLayout> servingPeers(String name) throws InterruptedException {
         return MemberList.serving(othersOf(name), cluster.client());
     }
 
     /** Returns a member list that sends its requests to the healthy members other than the named one. */
-    private MemberList others(String name) throws ClusterException, InterruptedException {
-        List<MemberLayout> serving = serving(name);
+    private MemberList memberListViaPeers(String name) throws ClusterException, InterruptedException {
+        List<MemberLayout> serving = servingPeers(name);
         if (serving.isEmpty()) {
             throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.NO_OTHER));
         }

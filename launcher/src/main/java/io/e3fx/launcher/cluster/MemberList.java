@@ -32,7 +32,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /** How long to wait for a leader: several election timeouts of a local cluster. */
-    private static final Duration ELECTION = Duration.ofSeconds(3);
+    private static final Duration LEADER_WAIT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int CONFLICT = 409;
@@ -60,7 +60,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
 
     /** Returns the members that are connected to a leader, waiting briefly if an election may be in progress. */
     static List<MemberLayout> serving(List<MemberLayout> members, V2Client client) throws InterruptedException {
-        long end = System.nanoTime() + ELECTION.toNanos();
+        long deadlineNanos = System.nanoTime() + LEADER_WAIT_TIMEOUT.toNanos();
         while (true) {
             List<MemberLayout> serving = new ArrayList<>();
             boolean isLeaderMissing = false;
@@ -75,7 +75,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
                     // The member is not responding.
                 }
             }
-            if (!isLeaderMissing || System.nanoTime() > end) {
+            if (!isLeaderMissing || System.nanoTime() > deadlineNanos) {
                 return serving;
             }
             Thread.sleep(PAUSE);
@@ -160,7 +160,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
      * been applied, even if later attempts are rejected.
      */
     private final class Attempts {
-        private final long end = System.nanoTime() + deadline.toNanos();
+        private final long deadlineNanos = System.nanoTime() + deadline.toNanos();
         private final String remedy;
         private boolean mayBeApplied;
 
@@ -175,7 +175,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
 
         void pause(Exception last) throws ClusterException, NotAcceptedException, InterruptedException {
             mayBeApplied |= last instanceof OutcomeUnknownException;
-            if (System.nanoTime() > end) {
+            if (System.nanoTime() > deadlineNanos) {
                 requireKnownOutcome(last);
                 throw new NotAcceptedException(
                         "the cluster did not accept the change within " + deadline.toSeconds() + " s: "

@@ -46,8 +46,8 @@ import java.util.stream.Stream;
  * file name includes a fingerprint of the jars.
  */
 public final class NodeCache {
-    private static final String START = "node-";
-    private static final String END = ".aot";
+    private static final String FILE_PREFIX = "node-";
+    private static final String FILE_SUFFIX = ".aot";
 
     /** The base port of the training cluster. Other programs are unlikely to use it. */
     private static final int BASE_PORT = 21379;
@@ -60,7 +60,7 @@ public final class NodeCache {
     private static final int FINGERPRINT_BYTES = 8;
 
     private static final Duration READY_DEADLINE = Duration.ofMinutes(1);
-    private static final Duration END_DEADLINE = Duration.ofMinutes(2);
+    private static final Duration EXIT_DEADLINE = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /**
@@ -117,7 +117,7 @@ public final class NodeCache {
             digest.update(line.getBytes(UTF_8));
         }
         String fingerprint = HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
-        return folder(nodeLib).resolve(START + fingerprint + END);
+        return folder(nodeLib).resolve(FILE_PREFIX + fingerprint + FILE_SUFFIX);
     }
 
     private static Path folder(Path nodeLib) {
@@ -153,7 +153,7 @@ public final class NodeCache {
         NodeCache training = new NodeCache(without, layout);
         try {
             Path file = file(runtime.nodeLib(), runtime.javaHome());
-            Path output = scratch.resolve("trained" + END);
+            Path output = scratch.resolve("trained" + FILE_SUFFIX);
             training.start(output);
             training.train(traffic);
             training.finish();
@@ -175,7 +175,7 @@ public final class NodeCache {
 
     /** Deletes the caches of earlier jars, which are never used again and take about 60 MB each. */
     private static void deleteCaches(Path folder) throws IOException {
-        try (DirectoryStream<Path> caches = Files.newDirectoryStream(folder, START + "*" + END)) {
+        try (DirectoryStream<Path> caches = Files.newDirectoryStream(folder, FILE_PREFIX + "*" + FILE_SUFFIX)) {
             for (Path cache : caches) {
                 Files.delete(cache);
             }
@@ -188,7 +188,7 @@ public final class NodeCache {
      */
     private void start(Path output) throws IOException {
         for (MemberLayout member : layout.members()) {
-            ProcessBuilder builder = NodeCommand.of(runtime, layout, member).process();
+            ProcessBuilder builder = NodeCommand.of(runtime, layout, member).processBuilder();
             List<String> command = builder.command();
             List<String> options = processes.isEmpty()
                     ? Stream.concat(Stream.of("-XX:AOTCacheOutput=" + output), RECORDING.stream())
@@ -208,7 +208,7 @@ public final class NodeCache {
         }
         MemberLayout trainee = layout.members().getFirst();
         for (MemberLayout leader : List.of(layout.members().getLast(), trainee)) {
-            MemberAdmin.of(leader).lead();
+            MemberAdmin.of(leader).takeLeadership();
             write(trainee);
             traffic.send(trainee.endpoint(), leader.endpoint());
         }
@@ -218,7 +218,7 @@ public final class NodeCache {
     private void finish() throws IOException, InterruptedException {
         Process trainee = processes.getFirst();
         trainee.getOutputStream().close();
-        if (!trainee.waitFor(END_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!trainee.waitFor(EXIT_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IOException("the member used for AOT training did not exit");
         }
     }

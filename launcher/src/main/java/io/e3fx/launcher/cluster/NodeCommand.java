@@ -69,7 +69,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
                 "--initial-cluster",
                 cluster.initialCluster(member),
                 "--initial-cluster-state",
-                state(member)));
+                initialClusterState(member)));
         // If the user sets one timing or compaction flag, omit our defaults for the related flags too, so that the
         // user's flag behaves as it does in etcd.
         List<String> given =
@@ -113,7 +113,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }
 
-    private static String state(MemberLayout member) {
+    private static String initialClusterState(MemberLayout member) {
         return switch (member.origin()) {
             case INITIAL -> "new";
             case JOINED -> "existing";
@@ -124,7 +124,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
      * Returns the command line for a member that exits with its owner. The terminal's signals (SIGINT, SIGHUP) do not
      * reach the member, so the owner decides what happens to it.
      */
-    List<String> owned() {
+    List<String> ownedArguments() {
         List<String> all = new ArrayList<>(DetachedProcess.commandPrefix());
         all.addAll(arguments);
         all.addAll(List.of(EXIT_ON_STDIN_CLOSE, STAY_FILE, detachedMarker.toString(), FAULT_INJECTION));
@@ -135,11 +135,11 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
      * Returns a builder for a member process that exits with its owner. Unlike a manually started member, it does not
      * inherit the environment variables that configure etcd or the JVM.
      */
-    ProcessBuilder process() {
-        return process(owned());
+    ProcessBuilder processBuilder() {
+        return processBuilder(ownedArguments());
     }
 
-    static ProcessBuilder process(List<String> command) {
+    static ProcessBuilder processBuilder(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || EXCLUDED_VARIABLES.contains(name));
         return builder;

@@ -41,7 +41,7 @@ final class NodeProcess {
     private final MemberLayout member;
     private final NodeCommand command;
     private final NodeLog log;
-    private final V2Client health;
+    private final V2Client healthClient;
     private final Consumer<ClusterEvent> events;
 
     // Guarded by this; waiting threads are notified of each change.
@@ -68,7 +68,7 @@ final class NodeProcess {
         this.member = member;
         this.command = command;
         this.log = new NodeLog(member.logFile());
-        this.health = client.via(member.endpoint());
+        this.healthClient = client.via(member.endpoint());
         this.events = events;
     }
 
@@ -129,7 +129,7 @@ final class NodeProcess {
         Process started;
         try {
             File output = log.beginRun().toFile();
-            started = command.process()
+            started = command.processBuilder()
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
                     .start();
@@ -139,14 +139,14 @@ final class NodeProcess {
             return;
         }
         isStopRequested = false;
-        hold(new ManagedProcess(started.toHandle(), Optional.of(started)));
+        track(new ManagedProcess(started.toHandle(), Optional.of(started)));
         events.accept(new ClusterEvent.ProcessStarted(member.name(), started.pid()));
     }
 
     /** Adopts a process that a previous owner left running. */
     synchronized void adopt(ProcessHandle found) {
         isStopRequested = false;
-        hold(new ManagedProcess(found, Optional.empty()));
+        track(new ManagedProcess(found, Optional.empty()));
         if (Signals.isPaused(found.pid())) {
             setStatus(new ProcessState.Paused(found.pid()));
         }
@@ -168,19 +168,19 @@ final class NodeProcess {
         if (running.isEmpty()) {
             return;
         }
-        ManagedProcess ending = running.get();
+        ManagedProcess exiting = running.get();
         boolean isGraceful = !isPaused();
         if (isGraceful) {
-            requestExit(ending);
+            requestExit(exiting);
         }
-        if (!isGraceful || !exitsWithin(ending.handle(), deadline)) {
-            ending.handle().destroyForcibly();
+        if (!isGraceful || !exitsWithin(exiting.handle(), deadline)) {
+            exiting.handle().destroyForcibly();
         }
-        awaitExit(ending);
+        awaitExit(exiting);
     }
 
     /** Waits for a removed member to exit on its own. Stops it after the deadline, or immediately if it is paused. */
-    void leave(Duration deadline) throws InterruptedException {
+    void awaitExitOrStop(Duration deadline) throws InterruptedException {
         Optional<ManagedProcess> running = markStopRequested();
         if (running.isPresent() && !isPaused()) {
             var _ = exitsWithin(running.get().handle(), deadline);
@@ -212,11 +212,11 @@ final class NodeProcess {
      * @throws ClusterException if it is not running, or the platform does not support pausing
      */
     synchronized void pause() throws ClusterException, InterruptedException {
-        long pid = running().handle().pid();
+        long pid = requireProcess().handle().pid();
         Signals.pause(pid);
-        unguard();
+        closePauseGuard();
         try {
-            guard = Optional.of(PauseGuard.over(pid, command.detachedMarker()));
+            guard = Optional.of(PauseGuard.start(pid, command.detachedMarker()));
         } catch (IOException _) {
             // Continue without a PauseGuard. If this JVM is killed, the next owner kills the paused member.
         }
@@ -232,9 +232,9 @@ final class NodeProcess {
     void resume() throws ClusterException, InterruptedException {
         ManagedProcess resumed;
         synchronized (this) {
-            resumed = running();
+            resumed = requireProcess();
             Signals.resume(resumed.handle().pid());
-            unguard();
+            closePauseGuard();
             if (!(status instanceof ProcessState.Paused)) {
                 return;
             }
@@ -242,21 +242,21 @@ final class NodeProcess {
             setStatus(new ProcessState.Starting(resumed.handle().pid()));
             events.accept(new ClusterEvent.Resumed(member.name()));
         }
-        startFollowing(resumed, true);
+        startMonitoring(resumed, true);
     }
 
-    private void requestExit(ManagedProcess ending) {
-        if (ending.child().isPresent()) {
+    private void requestExit(ManagedProcess exiting) {
+        if (exiting.child().isPresent()) {
             try {
-                ending.child().get().getOutputStream().close();
+                exiting.child().get().getOutputStream().close();
             } catch (IOException _) {
                 // The process has just exited.
             }
         }
-        DetachedProcess.requestStop(ending.handle(), command.detachedMarker());
+        DetachedProcess.requestStop(exiting.handle(), command.detachedMarker());
     }
 
-    private ManagedProcess running() throws ClusterException {
+    private ManagedProcess requireProcess() throws ClusterException {
         return process.orElseThrow(() ->
                 new ClusterException(member.name() + " is not running: start it with 'start " + member.name() + "'"));
     }
@@ -277,7 +277,7 @@ final class NodeProcess {
      * @throws ClusterException if it is paused or not running
      */
     synchronized void requireAwake() throws ClusterException {
-        long pid = running().handle().pid();
+        long pid = requireProcess().handle().pid();
         if (status instanceof ProcessState.Paused || Signals.isPaused(pid)) {
             throw new ClusterException(member.name() + " is paused: resume it with 'resume " + member.name() + "'");
         }
@@ -297,15 +297,15 @@ final class NodeProcess {
     }
 
     /** Waits for the given process to exit, even if another thread restarts the member immediately afterwards. */
-    private synchronized void awaitExit(ManagedProcess ending) throws InterruptedException {
-        while (process.filter(ending::equals).isPresent()) {
+    private synchronized void awaitExit(ManagedProcess exiting) throws InterruptedException {
+        while (process.filter(exiting::equals).isPresent()) {
             wait();
         }
     }
 
-    private static boolean exitsWithin(ProcessHandle ending, Duration deadline) throws InterruptedException {
+    private static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
         try {
-            ending.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            exiting.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException _) {
             return false;
@@ -314,10 +314,10 @@ final class NodeProcess {
         }
     }
 
-    private synchronized void hold(ManagedProcess managed) {
+    private synchronized void track(ManagedProcess managed) {
         process = Optional.of(managed);
         setStatus(new ProcessState.Starting(managed.handle().pid()));
-        startFollowing(managed, false);
+        startMonitoring(managed, false);
         // Prefer Process.onExit, because ProcessHandle.onExit may complete before the exit status is available.
         CompletableFuture<?> end = managed.child().isPresent()
                 ? managed.child().get().onExit()
@@ -325,8 +325,8 @@ final class NodeProcess {
         var _ = end.thenRun(() -> exited(managed));
     }
 
-    private void startFollowing(ManagedProcess managed, boolean listens) {
-        Thread.ofVirtual().name("health-" + member.name()).start(() -> follow(managed.handle(), listens));
+    private void startMonitoring(ManagedProcess managed, boolean listens) {
+        Thread.ofVirtual().name("health-" + member.name()).start(() -> monitorStartup(managed.handle(), listens));
     }
 
     /**
@@ -334,7 +334,7 @@ final class NodeProcess {
      *
      * @param listens whether the member is already known to be listening
      */
-    private void follow(ProcessHandle watched, boolean listens) {
+    private void monitorStartup(ProcessHandle watched, boolean listens) {
         try {
             // Use a version request to detect that the member is listening, because a health check would wait for a
             // leader.
@@ -363,7 +363,7 @@ final class NodeProcess {
         } catch (IOException _) {
             return false;
         }
-        health.version();
+        healthClient.version();
         return true;
     }
 
@@ -373,14 +373,14 @@ final class NodeProcess {
      */
     private void awaitCaughtUp() throws InterruptedException {
         try {
-            health.members();
+            healthClient.members();
         } catch (EtcdException _) {
             // There is no quorum yet. The health checks will notice when there is one.
         }
     }
 
     private boolean isHealthy() throws EtcdException, InterruptedException {
-        return health.isReady();
+        return healthClient.isReady();
     }
 
     @FunctionalInterface
@@ -412,13 +412,13 @@ final class NodeProcess {
         }
     }
 
-    private void unguard() {
+    private void closePauseGuard() {
         guard.ifPresent(PauseGuard::close);
         guard = Optional.empty();
     }
 
     private synchronized void exited(ManagedProcess managed) {
-        unguard();
+        closePauseGuard();
         process = Optional.empty();
         if (isStopRequested) {
             setStatus(new ProcessState.Stopped());

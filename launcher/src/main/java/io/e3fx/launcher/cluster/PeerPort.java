@@ -20,7 +20,7 @@ final class PeerPort {
         }
         // Check whether another local cluster has this port. Older versions or manual edits may have assigned one port
         // to two clusters.
-        Optional<String> cluster = neighbour(member, port);
+        Optional<String> cluster = owningCluster(member, port);
         return Optional.of(
                 cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))
                         .orElseGet(() -> ClusterRejection.of(
@@ -29,7 +29,7 @@ final class PeerPort {
                                 probe.holder(port).orElse("another program"))));
     }
 
-    private static Optional<String> neighbour(MemberLayout member, int port) {
+    private static Optional<String> owningCluster(MemberLayout member, int port) {
         try {
             return ClusterHome.portsOfOtherClusters(member.logFile().resolveSibling(""))
                     .owner(port);

@@ -43,7 +43,7 @@ public final class TemporaryCluster implements AutoCloseable {
      * @throws ClusterException if a member does not start
      */
     public ClusterLayout start(ClusterSpec spec, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        PortReservation reserved = PortReservation.take();
+        PortReservation reserved = PortReservation.acquire();
         ports = reserved;
         LocalCluster opened = LocalCluster.open(
                 home.folder(ClusterName.DEFAULT), spec.withBasePort(reserved.basePort()), runtime, _ -> {});
@@ -66,7 +66,7 @@ public final class TemporaryCluster implements AutoCloseable {
                 throw new ClusterException(failed.message(member.name()));
             }
         }
-        if (!cluster.all().stream().allMatch(NodeProcess::isServing)) {
+        if (!cluster.processes().stream().allMatch(NodeProcess::isServing)) {
             throw new ClusterException("not all members became ready");
         }
     }

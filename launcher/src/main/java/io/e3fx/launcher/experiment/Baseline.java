@@ -32,14 +32,15 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
             return Optional.of(new Rejected(Reason.UNHEALTHY, unresponsive));
         }
         Set<String> ids = statuses.values().stream().map(RaftStatus::memberId).collect(Collectors.toSet());
-        if (!where(status -> !Set.copyOf(status.voterIds()).equals(ids)).isEmpty()) {
+        if (!membersMatching(status -> !Set.copyOf(status.voterIds()).equals(ids))
+                .isEmpty()) {
             return Optional.of(new Rejected(Reason.OTHER_VOTERS));
         }
-        if (where(RaftStatus::isLeader).size() != 1) {
+        if (membersMatching(RaftStatus::isLeader).size() != 1) {
             return Optional.of(new Rejected(Reason.UNHEALTHY, names));
         }
         RaftStatus leader = status(leader());
-        List<String> disagreeing = where(status -> !status.leaderId().equals(leader.leaderId()));
+        List<String> disagreeing = membersMatching(status -> !status.leaderId().equals(leader.leaderId()));
         if (!disagreeing.isEmpty()) {
             return Optional.of(new Rejected(Reason.UNHEALTHY, disagreeing));
         }
@@ -58,7 +59,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
     }
 
     String leader() {
-        return where(RaftStatus::isLeader).getFirst();
+        return membersMatching(RaftStatus::isLeader).getFirst();
     }
 
     long raftTerm() {
@@ -87,7 +88,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
         return Objects.requireNonNull(statuses.get(member));
     }
 
-    private List<String> where(Predicate<RaftStatus> condition) {
+    private List<String> membersMatching(Predicate<RaftStatus> condition) {
         return names.stream().filter(name -> condition.test(status(name))).toList();
     }
 }

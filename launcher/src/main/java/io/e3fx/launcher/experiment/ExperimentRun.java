@@ -19,24 +19,24 @@ public final class ExperimentRun {
 
     private final KnownCluster cluster;
     private final Experiment experiment;
-    private final Duration hold;
+    private final Duration holdDuration;
     private final Progress progress;
     private final FutureTask<Outcome> task = new FutureTask<>(this::execute);
 
     /**
      * Prepares a run.
      *
-     * @param hold the least time for which each fault stays in place; positive, up to {@link Experiment#MAX_HOLD}
+     * @param holdDuration the least time for which each fault stays in place; positive, up to {@link Experiment#MAX_HOLD}
      * @param listener receives the events in order, on the run's own thread
      */
     public ExperimentRun(
-            KnownCluster cluster, Experiment experiment, Duration hold, Consumer<ExperimentEvent> listener) {
-        if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
-            throw new IllegalArgumentException("hold time out of range: " + hold);
+            KnownCluster cluster, Experiment experiment, Duration holdDuration, Consumer<ExperimentEvent> listener) {
+        if (!holdDuration.isPositive() || holdDuration.compareTo(Experiment.MAX_HOLD) > 0) {
+            throw new IllegalArgumentException("hold time out of range: " + holdDuration);
         }
         this.cluster = cluster;
         this.experiment = experiment;
-        this.hold = hold;
+        this.holdDuration = holdDuration;
         this.progress = new Progress(listener);
     }
 
@@ -99,9 +99,9 @@ public final class ExperimentRun {
     }
 
     private Outcome runAndHeal(ClusterLayout layout, Baseline baseline) throws ClusterException, InterruptedException {
-        Injector injector = new Injector(cluster, NodeRuntime.find(), layout, progress, hold);
+        Injector injector = new Injector(cluster, NodeRuntime.find(), layout, progress, holdDuration);
         Outcome outcome;
-        try (Procedure procedure = new Procedure(layout, baseline, injector, progress, hold)) {
+        try (Procedure procedure = new Procedure(layout, baseline, injector, progress, holdDuration)) {
             procedure.run(experiment);
             outcome = new Outcome.Completed(progress.isAsExpected());
         } catch (CancelledException _) {

@@ -72,8 +72,8 @@ final class Injector {
         if (endsProcess && cluster.readStatus().ownership() == ClusterStatus.Ownership.OWNED) {
             var _ = cluster.execute(new ClusterCommand.StartAfter(member, expiry), runtime);
         }
-        progress.acting(action, member);
-        Duration at = progress.now();
+        progress.actionStarted(action, member);
+        Duration at = progress.elapsed();
         faults.put(member, new Fault(action, at));
         var _ = cluster.execute(command, runtime);
         return at;
@@ -91,10 +91,10 @@ final class Injector {
      * @return whether all members have recovered
      */
     boolean heal() throws InterruptedException {
-        Duration start = progress.now();
+        Duration start = progress.elapsed();
         faults.forEach((member, fault) -> {
             if (fault.action() != Action.WIPE) {
-                progress.acting(needsStart(fault) ? Action.START : Action.HEAL, member);
+                progress.actionStarted(needsStart(fault) ? Action.START : Action.HEAL, member);
             }
         });
         Set<String> undone = new HashSet<>();

@@ -8,8 +8,8 @@ public sealed interface Observation {
     /** The member is the leader in the given term. */
     record Leader(String member, long raftTerm) implements Observation {}
 
-    /** A new leader was elected. {@code after} is the time from requesting the fault to first seeing that leader. */
-    record Elected(String member, long raftTerm, Duration after) implements Observation {}
+    /** A new leader was elected. {@code elapsed} is the time from requesting the fault to first seeing that leader. */
+    record Elected(String member, long raftTerm, Duration elapsed) implements Observation {}
 
     /** None of the members that were asked is the leader. */
     record NoLeader() implements Observation {}
@@ -21,7 +21,7 @@ public sealed interface Observation {
     }
 
     /** The result and latency of one request to one member. */
-    record Request(String member, Operation operation, boolean isServed, Duration took) implements Observation {}
+    record Request(String member, Operation operation, boolean isServed, Duration latency) implements Observation {}
 
     /** Reads were not measured, because they need a login. */
     record ReadsSkipped() implements Observation {}
@@ -39,10 +39,10 @@ public sealed interface Observation {
     record Lag(String member, long entries) implements Observation {}
 
     /**
-     * The member has applied all committed entries. {@code after} is the time that this took since the member was
+     * The member has applied all committed entries. {@code elapsed} is the time that this took since the member was
      * started, healed or wiped.
      */
-    record CaughtUp(String member, Duration after) implements Observation {}
+    record CaughtUp(String member, Duration elapsed) implements Observation {}
 
     /** The member joined again with this ID. */
     record Rejoined(String member, String memberId) implements Observation {}

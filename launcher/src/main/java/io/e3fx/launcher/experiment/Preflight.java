@@ -33,21 +33,21 @@ final class Preflight {
      * Returns why no experiment can start, or empty if one can. Checks the member processes, injected faults and
      * storage.
      */
-    static Optional<Rejected> blocker(KnownCluster cluster, ClusterStatus seen) throws InterruptedException {
-        if (!seen.isRunning()) {
+    static Optional<Rejected> blocker(KnownCluster cluster, ClusterStatus clusterStatus) throws InterruptedException {
+        if (!clusterStatus.isRunning()) {
             return Optional.of(new Rejected(Reason.NOT_RUNNING));
         }
-        if (seen.members().size() < Experiment.MIN_MEMBERS) {
+        if (clusterStatus.members().size() < Experiment.MIN_MEMBERS) {
             return Optional.of(new Rejected(Reason.TOO_SMALL));
         }
         List<String> down = new ArrayList<>();
         List<String> faulty = new ArrayList<>();
-        for (ClusterStatus.ObservedMember one : seen.members()) {
+        for (ClusterStatus.ObservedMember one : clusterStatus.members()) {
             if (!(one.state() instanceof ProcessState.Up)) {
                 down.add(one.member().name());
             } else if (new MemberAdmin(one.member(), ClientLimits.defaults())
                     .faults()
-                    .filter(faults -> !faults.isNone())
+                    .filter(faults -> !faults.hasNoActiveFaults())
                     .isPresent()) {
                 faulty.add(one.member().name());
             }
@@ -58,7 +58,7 @@ final class Preflight {
         if (!faulty.isEmpty()) {
             return Optional.of(new Rejected(Reason.FAULT_ACTIVE, faulty));
         }
-        StorageStatus storage = cluster.storage(seen);
+        StorageStatus storage = cluster.storage(clusterStatus);
         if (storage.isDiskFull()) {
             return Optional.of(new Rejected(Reason.DISK_FULL));
         }

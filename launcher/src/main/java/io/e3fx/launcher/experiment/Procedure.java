@@ -25,19 +25,19 @@ final class Procedure implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration HOLD_POLL = Duration.ofMillis(250);
 
-    private final Baseline before;
+    private final Baseline baseline;
     private final Injector injector;
     private final Progress progress;
-    private final Duration hold;
+    private final Duration holdDuration;
     private final Probes quickProbes;
     private final Probes slowProbes;
     private final WriteLoop writes;
 
-    Procedure(ClusterLayout layout, Baseline before, Injector injector, Progress progress, Duration hold) {
-        this.before = before;
+    Procedure(ClusterLayout layout, Baseline baseline, Injector injector, Progress progress, Duration holdDuration) {
+        this.baseline = baseline;
         this.injector = injector;
         this.progress = progress;
-        this.hold = hold;
+        this.holdDuration = holdDuration;
         this.quickProbes = new Probes(layout, Probes.SHORT_TIMEOUT);
         this.slowProbes = new Probes(layout, Probes.LONG_TIMEOUT);
         this.writes = new WriteLoop(layout);
@@ -48,7 +48,7 @@ final class Procedure implements AutoCloseable {
      * the members that still have a fault.
      */
     void run(Experiment experiment) throws ClusterException, CancelledException, InterruptedException {
-        progress.observed(new Observation.Leader(before.leader(), before.raftTerm()), true);
+        progress.observed(new Observation.Leader(baseline.leader(), baseline.raftTerm()), true);
         switch (experiment) {
             case KILL_LEADER -> killLeader();
             case PARTITION_LEADER -> partitionLeader();
@@ -60,8 +60,8 @@ final class Procedure implements AutoCloseable {
     }
 
     private void killLeader() throws ClusterException, CancelledException, InterruptedException {
-        writes.via(before.followers().getFirst());
-        Duration start = injector.inject(Action.KILL, before.leader());
+        writes.switchTo(baseline.followers().getFirst());
+        Duration start = injector.inject(Action.KILL, baseline.leader());
         observeElection(start);
         hold(start);
         observeWrites(WriteTally::isAvailable);
@@ -72,10 +72,10 @@ final class Procedure implements AutoCloseable {
 
     private void partitionLeader() throws ClusterException, CancelledException, InterruptedException {
         boolean canRead = canRead();
-        writes.via(before.followers().getFirst());
-        Duration start = injector.inject(Action.PARTITION, before.leader());
+        writes.switchTo(baseline.followers().getFirst());
+        Duration start = injector.inject(Action.PARTITION, baseline.leader());
         observeElection(start);
-        observeMinority(before.leader(), canRead);
+        observeMinority(baseline.leader(), canRead);
         hold(start);
         observeWrites(WriteTally::isAvailable);
         if (injector.heal()) {
@@ -85,14 +85,14 @@ final class Procedure implements AutoCloseable {
 
     private void loseQuorum() throws ClusterException, CancelledException, InterruptedException {
         boolean canRead = canRead();
-        writes.via(before.leader());
-        for (String member : before.quorumBreakers()) {
+        writes.switchTo(baseline.leader());
+        for (String member : baseline.quorumBreakers()) {
             var _ = injector.inject(Action.PARTITION, member);
         }
-        Duration start = progress.now();
-        Optional<Observation.Leader> leader = awaitLeader(before.names(), Optional::isEmpty);
+        Duration start = progress.elapsed();
+        Optional<Observation.Leader> leader = awaitLeader(baseline.names(), Optional::isEmpty);
         progress.observed(leader.isPresent() ? leader.get() : new Observation.NoLeader(), leader.isEmpty());
-        observeMinority(before.leader(), canRead);
+        observeMinority(baseline.leader(), canRead);
         hold(start);
         if (injector.heal()) {
             observeLeader(_ -> true);
@@ -101,34 +101,34 @@ final class Procedure implements AutoCloseable {
     }
 
     private void rollingRestart() throws ClusterException, CancelledException, InterruptedException {
-        for (String member : Stream.concat(before.followers().stream(), Stream.of(before.leader()))
+        for (String member : Stream.concat(baseline.followers().stream(), Stream.of(baseline.leader()))
                 .toList()) {
-            writes.via(before.others(member).getFirst());
+            writes.switchTo(baseline.others(member).getFirst());
             var _ = injector.inject(Action.STOP, member);
-            hold(progress.now());
+            hold(progress.elapsed());
             if (!injector.heal()) {
                 return;
             }
         }
         observeLeader(_ -> true);
-        observeWrites(Procedure::isUnbroken);
+        observeWrites(Procedure::hasNoFailures);
     }
 
     private void slowFollower() throws ClusterException, CancelledException, InterruptedException {
-        String slow = before.target();
-        writes.via(before.leader());
+        String slow = baseline.target();
+        writes.switchTo(baseline.leader());
         Duration start = injector.inject(Action.DELAY, slow);
-        observeRequest(slowProbes, before.leader(), Operation.WRITE, Observation.Request::isServed);
+        observeRequest(slowProbes, baseline.leader(), Operation.WRITE, Observation.Request::isServed);
         observeRequest(
                 slowProbes,
                 slow,
                 Operation.WRITE,
-                write -> write.isServed() && write.took().compareTo(Experiment.DELAY) >= 0);
+                write -> write.isServed() && write.latency().compareTo(Experiment.DELAY) >= 0);
         announceHold(start);
         OptionalLong maxLag = OptionalLong.empty();
         do {
             // Query the leader first, so that entries committed between the two requests do not count as lag.
-            Optional<RaftStatus> leader = quickProbes.status(before.leader());
+            Optional<RaftStatus> leader = quickProbes.status(baseline.leader());
             Optional<RaftStatus> follower = quickProbes.status(slow);
             if (leader.isPresent() && follower.isPresent()) {
                 maxLag = OptionalLong.of(Math.max(
@@ -137,25 +137,25 @@ final class Procedure implements AutoCloseable {
             }
         } while (keepsHolding(start));
         maxLag.ifPresent(entries -> progress.observed(new Observation.Lag(slow, entries), entries > 0));
-        observeLeader(leader -> leader.raftTerm() == before.raftTerm());
-        observeWrites(Procedure::isUnbroken);
+        observeLeader(leader -> leader.raftTerm() == baseline.raftTerm());
+        observeWrites(Procedure::hasNoFailures);
         var _ = injector.heal();
     }
 
     private void wipeAndRejoin() throws ClusterException, CancelledException, InterruptedException {
-        String wiped = before.target();
-        writes.via(before.leader());
+        String wiped = baseline.target();
+        writes.switchTo(baseline.leader());
         var _ = injector.inject(Action.WIPE, wiped);
         if (injector.heal()) {
             slowProbes
                     .status(wiped)
                     .ifPresent(status -> progress.observed(new Observation.Rejoined(wiped, status.memberId()), true));
             observeLeader(_ -> true);
-            observeWrites(Procedure::isUnbroken);
+            observeWrites(Procedure::hasNoFailures);
         }
     }
 
-    private static boolean isUnbroken(WriteTally tally) {
+    private static boolean hasNoFailures(WriteTally tally) {
         return tally.writes().failed() == 0;
     }
 
@@ -164,9 +164,11 @@ final class Procedure implements AutoCloseable {
      * the fault, so that a permission error cannot be mistaken for an outage.
      */
     private boolean canRead() throws InterruptedException {
-        return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent()
+        return slowProbes
+                        .request(baseline.leader(), Operation.SERIALIZABLE_READ)
+                        .isPresent()
                 && quickProbes
-                        .request(before.leader(), Operation.SERIALIZABLE_READ)
+                        .request(baseline.leader(), Operation.SERIALIZABLE_READ)
                         .isPresent();
     }
 
@@ -188,7 +190,7 @@ final class Procedure implements AutoCloseable {
     }
 
     private void observeElection(Duration start) throws CancelledException, InterruptedException {
-        awaitLeader(before.followers(), Optional::isPresent)
+        awaitLeader(baseline.followers(), Optional::isPresent)
                 .ifPresentOrElse(
                         leader -> progress.observed(
                                 new Observation.Elected(leader.member(), leader.raftTerm(), progress.since(start)),
@@ -198,8 +200,8 @@ final class Procedure implements AutoCloseable {
 
     private void observeLeader(Predicate<Observation.Leader> expectation)
             throws CancelledException, InterruptedException {
-        before.names().forEach(quickProbes::disconnect);
-        awaitLeader(before.names(), Optional::isPresent)
+        baseline.names().forEach(quickProbes::disconnect);
+        awaitLeader(baseline.names(), Optional::isPresent)
                 .ifPresentOrElse(
                         leader -> progress.observed(leader, expectation.test(leader)),
                         () -> progress.observed(new Observation.NoLeader(), false));
@@ -214,7 +216,7 @@ final class Procedure implements AutoCloseable {
     private Optional<Observation.Leader> awaitLeader(
             List<String> members, Predicate<Optional<Observation.Leader>> condition)
             throws CancelledException, InterruptedException {
-        Duration start = progress.now();
+        Duration start = progress.elapsed();
         while (true) {
             Optional<Observation.Leader> leader = quickProbes.leader(members);
             if (condition.test(leader) || progress.since(start).compareTo(ELECTION_DEADLINE) > 0) {
@@ -232,7 +234,7 @@ final class Procedure implements AutoCloseable {
     }
 
     private void announceHold(Duration start) {
-        Duration remaining = hold.minus(progress.since(start));
+        Duration remaining = holdDuration.minus(progress.since(start));
         if (remaining.isPositive()) {
             progress.holding(remaining);
         }
@@ -241,7 +243,7 @@ final class Procedure implements AutoCloseable {
     /** Waits for one poll interval, and returns whether the fault should stay in place. */
     private boolean keepsHolding(Duration start) throws CancelledException, InterruptedException {
         pause(HOLD_POLL);
-        return progress.since(start).compareTo(hold) < 0;
+        return progress.since(start).compareTo(holdDuration) < 0;
     }
 
     /** Waits for the given time, and cancels the experiment if the cluster has been stopped. */

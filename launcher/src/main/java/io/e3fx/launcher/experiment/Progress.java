@@ -22,25 +22,25 @@ final class Progress {
         this.listener = listener;
     }
 
-    Duration now() {
+    Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     Duration since(Duration earlier) {
-        return now().minus(earlier);
+        return elapsed().minus(earlier);
     }
 
-    void acting(ExperimentEvent.Action action, String member) {
-        listener.accept(new ExperimentEvent.ActionStarted(now(), action, member));
+    void actionStarted(ExperimentEvent.Action action, String member) {
+        listener.accept(new ExperimentEvent.ActionStarted(elapsed(), action, member));
     }
 
     void holding(Duration remaining) {
-        listener.accept(new ExperimentEvent.Holding(now(), remaining));
+        listener.accept(new ExperimentEvent.Holding(elapsed(), remaining));
     }
 
     void observed(Observation observation, boolean isExpected) {
         isAsExpected &= isExpected;
-        listener.accept(new ExperimentEvent.Observed(now(), observation, isExpected));
+        listener.accept(new ExperimentEvent.Observed(elapsed(), observation, isExpected));
     }
 
     boolean isAsExpected() {

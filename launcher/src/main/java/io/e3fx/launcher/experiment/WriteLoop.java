@@ -27,7 +27,7 @@ final class WriteLoop implements AutoCloseable {
     }
 
     /** Directs further writes to the given member. Returns once no write to the previous member is in flight. */
-    void via(String next) {
+    void switchTo(String next) {
         lock.lock();
         try {
             if (member.isEmpty()) {
@@ -46,7 +46,7 @@ final class WriteLoop implements AutoCloseable {
         try {
             long sentNanos = System.nanoTime();
             boolean isAcknowledged = probes.write(member.orElseThrow());
-            tally = tally.after(sentNanos, System.nanoTime(), isAcknowledged);
+            tally = tally.withWrite(sentNanos, System.nanoTime(), isAcknowledged);
             return tally;
         } finally {
             lock.unlock();

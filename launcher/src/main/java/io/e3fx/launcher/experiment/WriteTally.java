@@ -12,7 +12,7 @@ record WriteTally(Observation.Writes writes, OptionalLong failingSinceNanos) {
 
     static final WriteTally EMPTY = new WriteTally(new Observation.Writes(0, 0, Duration.ZERO), OptionalLong.empty());
 
-    WriteTally after(long sentNanos, long endedNanos, boolean isAcknowledged) {
+    WriteTally withWrite(long sentNanos, long endedNanos, boolean isAcknowledged) {
         long sinceNanos = failingSinceNanos.orElse(sentNanos);
         Duration longest = Duration.ofNanos(
                 Math.max(endedNanos - sinceNanos, writes.longestWait().toNanos()));

@@ -67,7 +67,7 @@ public final class Examination {
             if (cluster.upCount() == 0 && cluster.failure().isPresent()) {
                 throw cluster.failure().get();
             }
-            history = history.after(cluster, clock.instant());
+            history = history.withObservation(cluster, clock.instant());
             return cluster;
         }
     }

@@ -39,7 +39,7 @@ public final class FactsReader {
      */
     public FactsReader(ClientOptions client, Optional<Endpoint> metricsUrl) {
         ClientOptions plain = ClientOptions.defaults()
-                .in(client.environment())
+                .withEnvironment(client.environment())
                 .withTunnel(client.tunnel())
                 .withListener(client.listener());
         this.options = client.tls().map(plain::withTls).orElse(plain);
@@ -50,28 +50,28 @@ public final class FactsReader {
      * Returns the known facts, updated with the member's current metrics. For a member that is down, the metrics are
      * skipped. Its certificate is still read if requested, because an expired certificate may be why it appears down.
      */
-    public MemberFacts read(ObservedMember member, MemberFacts known, Duration window, boolean readsCertificate)
+    public MemberFacts read(ObservedMember member, MemberFacts previous, Duration window, boolean readsCertificate)
             throws InterruptedException {
         Optional<Validity> certificate = !readsCertificate
-                ? known.certificate()
+                ? previous.certificate()
                 : member.clientUrl()
                         .map(Endpoint::new)
                         .filter(Endpoint::isSecure)
                         .flatMap(TlsHandshake.of(options, TIMEOUT)::validity);
         if (!member.observedState().isUp()) {
-            return new MemberFacts(known.quotaBytes(), certificate, known.metrics());
+            return new MemberFacts(previous.quotaBytes(), certificate, previous.metrics());
         }
         Optional<Scrape> scrape = scrape(member);
         OptionalLong quota = member.status().stream()
                 .flatMap(status -> Stream.of(
-                        status.quotaBytes(), scrape.map(Scrape::quotaBytes).orElse(known.quotaBytes())))
+                        status.quotaBytes(), scrape.map(Scrape::quotaBytes).orElse(previous.quotaBytes())))
                 .flatMapToLong(OptionalLong::stream)
                 .findFirst();
         return new MemberFacts(
                 quota,
                 certificate,
                 scrape.filter(own -> isFrom(member, own))
-                        .map(next -> known.metrics().with(next, window))
+                        .map(next -> previous.metrics().with(next, window))
                         .orElse(MetricsWindow.EMPTY));
     }
 
@@ -104,7 +104,7 @@ public final class FactsReader {
     }
 
     public OptionalLong quota(Endpoint member) throws InterruptedException {
-        return metrics(member, TIMEOUT).map(Space::quotaIn).orElse(OptionalLong.empty());
+        return metrics(member, TIMEOUT).map(Space::parseQuota).orElse(OptionalLong.empty());
     }
 
     /** Returns the text of {@code /metrics} for the member with this client URL. */

@@ -112,14 +112,14 @@ public record FindingText(String cause, Finding finding, String title, String re
     }
 
     private record Words(Finding finding, Texts texts) {
-        FindingText of(String cause, Object... facts) {
+        FindingText of(String cause, Object... messageArguments) {
             return new FindingText(
                     finding instanceof Finding.Lagging || finding instanceof Finding.Impaired
-                            ? cause + "-" + facts[0]
+                            ? cause + "-" + messageArguments[0]
                             : cause,
                     finding,
-                    texts.get("health." + cause, facts),
-                    texts.get("health." + cause + ".remedy", facts));
+                    texts.get("health." + cause, messageArguments),
+                    texts.get("health." + cause + ".remedy", messageArguments));
         }
     }
 }

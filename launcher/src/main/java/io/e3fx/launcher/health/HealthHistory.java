@@ -31,7 +31,7 @@ public record HealthHistory(
 
     record Progress(Instant at, long raftIndex) {}
 
-    public HealthHistory after(ObservedCluster cluster, Instant now) {
+    public HealthHistory withObservation(ObservedCluster cluster, Instant now) {
         List<ObservedMember> connected = cluster.members().stream()
                 .filter(member -> member.observedState().isConnected())
                 .toList();
@@ -58,7 +58,7 @@ public record HealthHistory(
     }
 
     /** Returns the Raft index below which a member counts as lagging; empty until there are enough polls. */
-    OptionalLong dueRaftIndex(Instant now) {
+    OptionalLong expectedRaftIndex(Instant now) {
         return progress.stream()
                 .limit(1)
                 .filter(first -> isOld(first, now))

@@ -84,14 +84,15 @@ public record Observations(
 
     private Stream<Finding> alarms() {
         return Stream.of(Alarm.Kind.values())
-                .flatMap(kind -> about(alarmed(kind), members -> new Finding.AlarmActive(kind, members)));
+                .flatMap(kind ->
+                        findingIfAny(membersWithAlarm(kind), members -> new Finding.AlarmActive(kind, members)));
     }
 
     /**
      * Returns the names of the members with this alarm. If there is a leader, reports from partitioned members are
      * ignored, because they may include an alarm that has since been disarmed.
      */
-    private List<String> alarmed(Alarm.Kind kind) {
+    private List<String> membersWithAlarm(Alarm.Kind kind) {
         boolean hasLeader =
                 !names(member -> member.observedState().isConnected()).isEmpty();
         return cluster.members().stream()
@@ -108,7 +109,7 @@ public record Observations(
     }
 
     private Stream<Finding> quota() {
-        if (!alarmed(Alarm.Kind.NOSPACE).isEmpty()) {
+        if (!membersWithAlarm(Alarm.Kind.NOSPACE).isEmpty()) {
             return Stream.empty();
         }
         return cluster.members().stream()
@@ -138,14 +139,15 @@ public record Observations(
         return Stream.of(
                         causes.entrySet().stream()
                                 .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
-                        about(unexplained(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
-                        about(unexplained(ObservedMember::isUnresponsive), Finding.Unresponsive::new),
+                        findingIfAny(
+                                unexplained(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
+                        findingIfAny(unexplained(ObservedMember::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
-                        enteredOnly(),
-                        about(
+                        advertisedUrlsUnreachable(),
+                        findingIfAny(
                                 unexplained(member -> member.observedState() == ObservedState.ISOLATED),
                                 Finding.Isolated::new),
-                        about(
+                        findingIfAny(
                                 unexplained(member -> member.isLearner()
                                         && (member.observedState().isConnected()
                                                 || member.route().report().isRunning())),
@@ -156,7 +158,7 @@ public record Observations(
     }
 
     private Stream<Finding> unstarted(boolean areLearners) {
-        return about(
+        return findingIfAny(
                 unexplained(member ->
                         member.observedState() == ObservedState.UNSTARTED && member.isLearner() == areLearners),
                 members -> new Finding.Unstarted(members, areLearners));
@@ -170,14 +172,14 @@ public record Observations(
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
                         || !member.route().report().isRunning()))
                 .isEmpty();
-        return about(
+        return findingIfAny(
                 names(applies), members -> new Finding.Unreachable(members, route, advertised(applies), areRunning));
     }
 
-    private Stream<Finding> enteredOnly() {
+    private Stream<Finding> advertisedUrlsUnreachable() {
         Predicate<ObservedMember> applies =
                 member -> member.observedState().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
-        return about(
+        return findingIfAny(
                 names(applies),
                 members -> new Finding.AdvertisedUrlsUnreachable(
                         members, urls(applies, member -> member.clientUrl().stream()), advertised(applies)));
@@ -198,7 +200,7 @@ public record Observations(
 
     private Stream<Finding> lag() {
         long due = Math.min(
-                history.dueRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
+                history.expectedRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
         return cluster.members().stream()
                 .filter(member -> member.observedState().isConnected()
                         && !causes.containsKey(member.name())
@@ -243,22 +245,22 @@ public record Observations(
 
     private Stream<Finding> certificates() {
         Predicate<ObservedMember> expires =
-                member -> certificate(member).flatMap(this::urgency).isPresent();
+                member -> certificate(member).flatMap(this::expirySeverity).isPresent();
         List<Validity> expiring = cluster.members().stream()
                 .filter(expires)
                 .flatMap(member -> certificate(member).stream())
                 .toList();
-        Stream<Finding> server = about(
+        Stream<Finding> server = findingIfAny(
                 names(expires),
                 members -> new Finding.ServerCertificate(
                         members,
                         Collections.min(
                                 expiring.stream().map(Validity::notAfter).toList()),
                         Collections.min(expiring.stream()
-                                .flatMap(validity -> urgency(validity).stream())
+                                .flatMap(validity -> expirySeverity(validity).stream())
                                 .toList())));
         Stream<Finding> client = clientCertificate.stream()
-                .flatMap(validity -> urgency(validity).stream()
+                .flatMap(validity -> expirySeverity(validity).stream()
                         .map(severity -> new Finding.ClientCertificate(validity.notAfter(), severity)));
         return Stream.concat(server, client);
     }
@@ -267,7 +269,7 @@ public record Observations(
      * Returns the severity of a certificate's expiry, if it is near. Short-lived certificates get shorter warning
      * thresholds. Otherwise a certificate that is renewed daily would always be reported as expiring.
      */
-    private Optional<Severity> urgency(Validity validity) {
+    private Optional<Severity> expirySeverity(Validity validity) {
         Duration lifetime = Duration.between(validity.notBefore(), validity.notAfter());
         Duration left = Duration.between(now, validity.notAfter());
         if (left.compareTo(EXPIRY_CRITICAL) <= 0 && left.compareTo(lifetime.dividedBy(10)) <= 0) {
@@ -308,7 +310,7 @@ public record Observations(
     }
 
     private Stream<Finding> unchecked(Check check, Predicate<ObservedMember> isUnknown) {
-        return about(
+        return findingIfAny(
                 names(isUnknown.and(member -> member.observedState().isUp())),
                 members -> new Finding.Unchecked(check, members));
     }
@@ -336,7 +338,7 @@ public record Observations(
                 .toList();
     }
 
-    private static Stream<Finding> about(List<String> members, Function<List<String>, Finding> finding) {
+    private static Stream<Finding> findingIfAny(List<String> members, Function<List<String>, Finding> finding) {
         return members.isEmpty() ? Stream.empty() : Stream.of(finding.apply(members));
     }
 }

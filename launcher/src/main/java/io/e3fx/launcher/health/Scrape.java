@@ -46,7 +46,7 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
                 .filter(Matcher::matches)
                 .collect(Collectors.toUnmodifiableMap(
                         Scrape::series, line -> Double.valueOf(line.group(3)), Double::sum));
-        return new Scrape(at, find(ID, text), Space.quotaIn(text), samples);
+        return new Scrape(at, find(ID, text), Space.parseQuota(text), samples);
     }
 
     OptionalDouble value(String name, String peerId) {

@@ -58,13 +58,13 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
      * Builds the breakdown from a member's reported sizes. They can lag behind the live data, because etcd updates them
      * only when it commits a batch.
      */
-    static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isWhole, OptionalLong quota) {
+    static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isFullScan, OptionalLong quota) {
         return new Space(
                 databaseBytes,
                 List.of(
                         new Part(Kind.LIVE, liveBytes),
                         new Part(
-                                isWhole ? Kind.HISTORY_AND_OVERHEAD : Kind.UNSCANNED,
+                                isFullScan ? Kind.HISTORY_AND_OVERHEAD : Kind.UNSCANNED,
                                 Math.max(0, inUseBytes - liveBytes)),
                         new Part(Kind.FREE, Math.max(0, databaseBytes - inUseBytes))),
                 quota);
@@ -80,7 +80,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
      * Parses the quota from a {@code /metrics} response. Returns {@code Long.MAX_VALUE} for a disabled quota, which
      * etcd reports as a negative number.
      */
-    public static OptionalLong quotaIn(String metrics) {
+    public static OptionalLong parseQuota(String metrics) {
         Matcher line = QUOTA.matcher(metrics);
         long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
         return bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes < 0 ? Long.MAX_VALUE : bytes);

@@ -44,7 +44,7 @@ class AdminClientTest {
                             List.of(),
                             List.of()));
             assertThat(faults.faults()).extracting(MemberFault::isTotal).containsExactly(true, false);
-            assertThat(faults.isNone()).isFalse();
+            assertThat(faults.hasNoActiveFaults()).isFalse();
             assertThat(member.requests().getFirst().header("Authorization")).contains("Bearer secret");
         }
     }
@@ -53,7 +53,7 @@ class AdminClientTest {
     void encodesAdminRequests() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"faults\":[],\"clockShiftMillis\":0}");
                 AdminClient admin = admin(member)) {
-            assertThat(admin.inject(new Effect.Drop(), Duration.ofMinutes(1)).isNone())
+            assertThat(admin.inject(new Effect.Drop(), Duration.ofMinutes(1)).hasNoActiveFaults())
                     .isTrue();
             admin.inject(new Effect.Delay(Duration.ofMillis(200)), Duration.ofSeconds(1));
             admin.inject(new Effect.Refuse(), Duration.ofMillis(5));

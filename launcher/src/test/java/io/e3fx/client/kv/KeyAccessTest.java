@@ -100,7 +100,7 @@ class KeyAccessTest {
     @ParameterizedTest
     @EnumSource
     void readOnlyConnectionSendsNoWrite(ApiVersion api) {
-        KeyAccess keys = connect(api, kit.options().withWriting(() -> false));
+        KeyAccess keys = connect(api, kit.options().withWriteRule(() -> false));
 
         assertThat(keys.write(CREATE))
                 .isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.readOnly())));

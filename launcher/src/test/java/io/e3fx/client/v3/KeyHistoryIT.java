@@ -326,7 +326,7 @@ class KeyHistoryIT {
         List<String> changes = new ArrayList<>();
         Watch place = new Watch(TreePath.of(key), scope, OptionalLong.empty());
         return new Past(
-                reader.past(place.key().key(), place.below(), maxRevisions, event -> changes.add(text(event))),
+                reader.readChanges(place.key().key(), place.below(), maxRevisions, event -> changes.add(text(event))),
                 changes);
     }
 

@@ -57,7 +57,7 @@ interface KeysContract extends ContractPart {
         Children inner = list(client, "/t/a");
         assertThat(inner.names()).containsExactlyInAnyOrder("b", "c/", "(a)");
         assertThat(inner.nodes)
-                .filteredOn(node -> node.path().isOwn())
+                .filteredOn(node -> node.path().isOwnKey())
                 .extracting(KeyNode::value)
                 .containsExactly(Optional.of(Bytes.of("v /t/a")));
         assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
@@ -306,7 +306,7 @@ interface KeysContract extends ContractPart {
         // waiting for slow events if the count is unchanged.
         put(writer, "/large/last", "v");
         List<WriteEvent> history = new ArrayList<>();
-        client.past(
+        client.readChanges(
                 Key.of("/large"),
                 Optional.of(TreePath.of("/large").range()),
                 KeyHistory.DEFAULT_REVISIONS,
@@ -364,7 +364,7 @@ interface KeysContract extends ContractPart {
     private static List<Event> changes(V3Client client, TreePath key, long since) throws Exception {
         List<Event> events = new ArrayList<>();
         long revisions = client.confirm().etcdIndex().orElseThrow() - since + 1;
-        KeyHistory.Coverage coverage = client.past(
+        KeyHistory.Coverage coverage = client.readChanges(
                 key.key(),
                 Optional.empty(),
                 revisions,
@@ -380,7 +380,7 @@ interface KeysContract extends ContractPart {
         return event.label().toUpperCase(Locale.ROOT) + " " + event.node().path()
                 + (event.node() instanceof DirectoryNode
                         ? "/"
-                        : event.node().path().isOwn() ? " own" : "");
+                        : event.node().path().isOwnKey() ? " own" : "");
     }
 
     default Children list(V3Client client, String directory) throws Exception {

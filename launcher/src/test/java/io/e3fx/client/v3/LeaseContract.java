@@ -29,7 +29,7 @@ interface LeaseContract extends ContractPart {
             Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
             assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
-            assertThat(timed.granted()).isEqualTo(Duration.ofSeconds(100));
+            assertThat(timed.grantedTtl()).isEqualTo(Duration.ofSeconds(100));
             assertThat(Duration.between(options().scheduler().instant(), timed.expiration()))
                     .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
             assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
@@ -54,7 +54,7 @@ interface LeaseContract extends ContractPart {
     @Test
     default void readOnlyClientCannotChangeLeases() throws Exception {
         try (V3Client client = connect();
-                V3Client reader = connect(options().withWriting(() -> false))) {
+                V3Client reader = connect(options().withWriteRule(() -> false))) {
             long id = client.leases().grant(Duration.ofSeconds(300));
             LeaseAccess leases = reader.leases();
             assertThat(leases.ids()).containsExactly(id);

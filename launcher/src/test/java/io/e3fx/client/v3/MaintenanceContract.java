@@ -37,7 +37,7 @@ interface MaintenanceContract extends ContractPart {
             assertThat(full.bytes()).isGreaterThan(4_000_000);
 
             maintenance.compact(newest);
-            assertThat(client.past(Key.of("/big"), Optional.empty(), KeyHistory.DEFAULT_REVISIONS, _ -> {}))
+            assertThat(client.readChanges(Key.of("/big"), Optional.empty(), KeyHistory.DEFAULT_REVISIONS, _ -> {}))
                     .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
             assertRejected(() -> maintenance.compact(newest), Reason.COMPACTED);
             for (Endpoint member : members) {
@@ -76,7 +76,7 @@ interface MaintenanceContract extends ContractPart {
         try (V3Client root = connect()) {
             Endpoint member = servers().endpoints().getFirst();
             var _ = Writes.applied(root, Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
-            try (V3Client readOnly = connect(options().withWriting(() -> false))) {
+            try (V3Client readOnly = connect(options().withWriteRule(() -> false))) {
                 assertRejected(() -> readOnly.maintenance().compact(2), Reason.READ_ONLY);
                 assertRejected(() -> readOnly.maintenance().defragment(member), Reason.READ_ONLY);
             }

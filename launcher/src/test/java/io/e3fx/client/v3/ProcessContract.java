@@ -22,7 +22,7 @@ abstract class ProcessContract extends ClientContract {
     @Order(1) // Runs first, while the database is still small.
     void etcdctlRestoresASnapshot(@TempDir Path folder) throws Exception {
         assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
-        try (V3Client client = connect(options().withWriting(() -> false))) {
+        try (V3Client client = connect(options().withWriteRule(() -> false))) {
             Endpoint member = servers().endpoints().getFirst();
             Maintenance maintenance = client.maintenance();
             Path file = folder.resolve("snapshot.db");

@@ -148,7 +148,7 @@ interface SubtreeContract extends ContractPart {
             return nodes.stream()
                     .map(node -> node instanceof DirectoryNode
                             ? node.path() + "/"
-                            : node.path() + (node.path().isOwn() ? " own" : ""))
+                            : node.path() + (node.path().isOwnKey() ? " own" : ""))
                     .toList();
         }
     }

@@ -188,7 +188,8 @@ class EtcdSnapshotIT {
         assertThatThrownBy(() -> range(client, compacted - 1)).hasMessageContaining("compacted");
         assertThatThrownBy(() -> range(client, revision + 1)).hasMessageContaining("future");
         var granted = client.leases().read(lease).orElseThrow();
-        List<Object> contents = new ArrayList<>(List.of(client.accounts().read(), granted.granted(), granted.keys()));
+        List<Object> contents =
+                new ArrayList<>(List.of(client.accounts().read(), granted.grantedTtl(), granted.keys()));
         for (long at = compacted; at <= revision; at++) {
             contents.add(range(client, at));
         }

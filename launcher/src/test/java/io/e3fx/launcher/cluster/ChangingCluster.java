@@ -61,7 +61,7 @@ public final class ChangingCluster implements AutoCloseable {
         }
 
         /** Assigns a new client port, which takes effect at the next start. */
-        void moveClients() throws IOException {
+        void changeClientPort() throws IOException {
             clientPort = ClusterFixture.freePorts(1).getFirst();
         }
 

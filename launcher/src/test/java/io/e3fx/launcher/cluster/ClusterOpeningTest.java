@@ -122,16 +122,16 @@ class ClusterOpeningTest {
 
     @Test
     void timesOutWaitingForClustersLock() throws Exception {
-        try (ClustersLock _ = ClustersLock.take(clusters);
+        try (ClustersLock _ = ClustersLock.acquire(clusters);
                 ExecutorService other = Executors.newSingleThreadExecutor()) {
-            Future<?> second = other.submit(() -> ClustersLock.take(clusters, Duration.ofMillis(50)));
+            Future<?> second = other.submit(() -> ClustersLock.acquire(clusters, Duration.ofMillis(50)));
 
             assertThatThrownBy(second::get)
                     .cause()
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContaining("creating or deleting a cluster in " + clusters + ": try again");
         }
-        ClustersLock.take(clusters).close();
+        ClustersLock.acquire(clusters).close();
     }
 
     @Test

@@ -95,7 +95,7 @@ class DetachedClusterTest {
         try (ServerSocket _ = listen(taken.clientPort());
                 ServerSocket _ = listen(taken.peerPort())) {
             ProcessIdentity identity = ProcessIdentity.of(member.toHandle());
-            files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
+            files.saveProcessTable(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
 
             assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd2")), runtime))
                     .hasMessageContaining("etcd2 could not be started: peer port " + taken.peerPort());

@@ -100,7 +100,7 @@ class MemberFaultsIT {
             cluster.move(other, moved);
             write(members, "/before");
             cluster.stop(moved);
-            moved.moveClients();
+            moved.changeClientPort();
             cluster.start(moved, "new", members, NO_RECONFIG_CHECK);
             cluster.awaitHealthy(moved);
             ClusterFixture.await(

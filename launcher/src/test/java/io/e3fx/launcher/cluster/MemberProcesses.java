@@ -54,7 +54,7 @@ public final class MemberProcesses implements AutoCloseable {
         NodeRuntime runtime = NodeRuntime.find();
         for (MemberLayout member : layout.members()) {
             List<String> command =
-                    new ArrayList<>(NodeCommand.of(runtime, layout, member).owned());
+                    new ArrayList<>(NodeCommand.of(runtime, layout, member).ownedArguments());
             command.addAll(moreFlags);
             processes.add(new ProcessBuilder(command)
                     .redirectErrorStream(true)

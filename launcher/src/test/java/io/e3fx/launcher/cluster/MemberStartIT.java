@@ -55,7 +55,7 @@ class MemberStartIT {
         cluster.awaitReady(TIMEOUT);
 
         // Simulate an addition that was interrupted before the cluster had accepted the member.
-        cluster.put(joining);
+        cluster.putEntry(joining);
         assertStartCompletesChange();
 
         // Simulate an addition that was interrupted after the member joined. The cluster has no quorum without that
@@ -67,7 +67,7 @@ class MemberStartIT {
 
     @Test
     void reportsMembershipChangeThatCannotBeCompleted() throws Exception {
-        cluster.put(joining);
+        cluster.putEntry(joining);
 
         startAndAwaitOutcome();
 

@@ -67,7 +67,7 @@ class NodeCommandTest {
 
     @Test
     void ownedMemberGetsFlagsToExitWithItsOwner() {
-        assertThat(command().owned())
+        assertThat(command().ownedArguments())
                 .containsSubsequence(command().arguments())
                 .endsWith("--exit-on-stdin-close", "--stay-file", "/data/default/stay", "--fault-injection");
     }

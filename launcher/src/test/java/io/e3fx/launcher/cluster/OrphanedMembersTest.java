@@ -158,6 +158,6 @@ class OrphanedMembersTest {
 
     private void remember(Process process) throws Exception {
         ProcessIdentity identity = ProcessIdentity.of(process.toHandle());
-        files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
+        files.saveProcessTable(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
     }
 }

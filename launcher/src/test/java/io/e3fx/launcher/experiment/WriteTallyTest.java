@@ -10,8 +10,8 @@ class WriteTallyTest {
     @Test
     void measuresOutageFromFirstFailureToNextSuccess() {
         WriteTally failing =
-                WriteTally.EMPTY.after(0, 5, true).after(10, 30, false).after(40, 60, false);
-        WriteTally recovered = failing.after(70, 75, true).after(80, 90, true);
+                WriteTally.EMPTY.withWrite(0, 5, true).withWrite(10, 30, false).withWrite(40, 60, false);
+        WriteTally recovered = failing.withWrite(70, 75, true).withWrite(80, 90, true);
 
         assertThat(failing.isAvailable()).isFalse();
         assertThat(failing.writes()).isEqualTo(new Observation.Writes(1, 2, Duration.ofNanos(50)));

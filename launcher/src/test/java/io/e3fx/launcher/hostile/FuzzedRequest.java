@@ -29,7 +29,7 @@ record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, Str
     }
 
     /** Returns whether any request may be HTTP/1.0. */
-    boolean mayBeOld() {
+    boolean mayBeHttp10() {
         return new String(bytes(), ISO_8859_1).contains("HTTP/1.0");
     }
 

@@ -40,7 +40,7 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
         }
         StrictResponses.All all;
         try {
-            all = StrictResponses.read(received, request.methods(), request.mayBeOld());
+            all = StrictResponses.read(received, request.methods(), request.mayBeHttp10());
         } catch (NotHttpException e) {
             return new ResponseCheck(List.of(), List.of(e.getMessage()));
         }

@@ -71,7 +71,7 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /** Returns a copy with the fields of {@code other} added. */
-    public JsonObject and(JsonObject other) {
+    public JsonObject withAll(JsonObject other) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
         more.putAll(other.fields);
         return new JsonObject(more);
@@ -136,7 +136,7 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /** Returns whether the field is present and true. */
-    public boolean is(String name) {
+    public boolean isTrue(String name) {
         return Boolean.TRUE.equals(fields.get(name));
     }
 

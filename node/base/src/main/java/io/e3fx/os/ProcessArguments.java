@@ -22,7 +22,7 @@ public final class ProcessArguments {
     /** Returns the original form of the arguments that Java passed to the main class. */
     public static String[] of(Class<?> main, String[] arguments) {
         if (!OperatingSystem.current().isWindows()) {
-            return readable(List.of(arguments)).toArray(new String[0]);
+            return recoverUndecoded(List.of(arguments)).toArray(new String[0]);
         }
         // Use the command line only if it started this main class. Another program, such as an AOT training run, may
         // call the main method with different arguments.
@@ -53,12 +53,12 @@ public final class ProcessArguments {
     }
 
     /** Returns the arguments, read again from {@code /proc} if Java failed to decode any of them. */
-    static List<String> readable(List<String> arguments) {
+    static List<String> recoverUndecoded(List<String> arguments) {
         if (arguments.stream().noneMatch(argument -> argument.contains(REPLACEMENT))) {
             return arguments;
         }
         try {
-            return last(Files.readString(COMMAND_LINE, StandardCharsets.ISO_8859_1), arguments);
+            return trailingArguments(Files.readString(COMMAND_LINE, StandardCharsets.ISO_8859_1), arguments);
         } catch (IOException e) {
             return arguments;
         }
@@ -69,7 +69,7 @@ public final class ProcessArguments {
      *
      * @param commandLine NUL-terminated words, with one char per byte
      */
-    static List<String> last(String commandLine, List<String> arguments) {
+    static List<String> trailingArguments(String commandLine, List<String> arguments) {
         List<String> all = Arrays.asList(commandLine.split("\0", -1));
         int end = all.size() - 1;
         if (end < arguments.size()) {

@@ -88,15 +88,15 @@ public final class Durations {
             return seconds + " s";
         }
         if (seconds < 3600) {
-            return two(seconds / 60, "min", seconds % 60, "s");
+            return formatTwoUnits(seconds / 60, "min", seconds % 60, "s");
         }
         if (seconds < 86_400) {
-            return two(seconds / 3600, "h", seconds % 3600 / 60, "min");
+            return formatTwoUnits(seconds / 3600, "h", seconds % 3600 / 60, "min");
         }
-        return two(seconds / 86_400, "d", seconds % 86_400 / 3600, "h");
+        return formatTwoUnits(seconds / 86_400, "d", seconds % 86_400 / 3600, "h");
     }
 
-    private static String two(long large, String largeUnit, long small, String smallUnit) {
+    private static String formatTwoUnits(long large, String largeUnit, long small, String smallUnit) {
         String first = large + " " + largeUnit;
         return small == 0 ? first : first + " " + small + " " + smallUnit;
     }

@@ -24,7 +24,7 @@ public final class SimilarWord {
      * Returns the closest name. Prefers names that start with the word, then the smallest edit distance, then
      * alphabetical order. Ignores case and treats {@code _} as a dash.
      */
-    public static Optional<String> to(String word, Collection<String> names) {
+    public static Optional<String> closest(String word, Collection<String> names) {
         if (word.length() > MAX_LENGTH) {
             return Optional.empty();
         }
@@ -45,7 +45,7 @@ public final class SimilarWord {
      * @param written formats the suggested name
      */
     public static String hint(String word, Collection<String> names, UnaryOperator<String> written) {
-        return to(word, names)
+        return closest(word, names)
                 .map(name -> " (did you mean " + written.apply(name) + "?)")
                 .orElse("");
     }

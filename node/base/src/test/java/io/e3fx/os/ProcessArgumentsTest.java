@@ -12,14 +12,14 @@ class ProcessArgumentsTest {
     void leavesDecodableArgumentsUnchanged() {
         List<String> arguments = List.of("ctl", "set", "/é", "");
 
-        assertThat(ProcessArguments.readable(arguments)).isSameAs(arguments);
+        assertThat(ProcessArguments.recoverUndecoded(arguments)).isSameAs(arguments);
     }
 
     @Test
     void decodesTrailingArgumentsAsUtf8() {
         String commandLine = bytes("/opt/java\0-cp\0a b\0Main\0ctl\0set\0/é\0\0");
 
-        assertThat(ProcessArguments.last(commandLine, List.of("ctl", "set", "/\ufffd\ufffd", "")))
+        assertThat(ProcessArguments.trailingArguments(commandLine, List.of("ctl", "set", "/\ufffd\ufffd", "")))
                 .containsExactly("ctl", "set", "/é", "");
     }
 
@@ -27,8 +27,8 @@ class ProcessArgumentsTest {
     void keepsArgumentsIfRawCommandLineHasTooFewWords() {
         List<String> arguments = List.of("\ufffd", "b");
 
-        assertThat(ProcessArguments.last(bytes("x\0"), arguments)).isSameAs(arguments);
-        assertThat(ProcessArguments.last("", arguments)).isSameAs(arguments);
+        assertThat(ProcessArguments.trailingArguments(bytes("x\0"), arguments)).isSameAs(arguments);
+        assertThat(ProcessArguments.trailingArguments("", arguments)).isSameAs(arguments);
     }
 
     @Test

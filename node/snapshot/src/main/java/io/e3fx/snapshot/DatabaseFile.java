@@ -114,10 +114,10 @@ final class DatabaseFile implements Closeable {
                     ? SnapshotException.truncated("it has only " + head.length + " bytes")
                     : SnapshotException.corrupt("both meta pages are invalid");
         }
-        throw foreign(new String(head, ISO_8859_1));
+        throw unrecognizedFormat(new String(head, ISO_8859_1));
     }
 
-    private static SnapshotException foreign(String head) {
+    private static SnapshotException unrecognizedFormat(String head) {
         if (head.startsWith("e3fx-snap")) {
             return new SnapshotException(Reason.E3FX_SAVE, "not an etcd snapshot: it was written by \"e3fx save\"");
         }

@@ -165,7 +165,7 @@ public final class SnapshotIndex {
 
     /** The retained changes from this revision on, in order. */
     public List<Row> changesFrom(long revision) {
-        return rows.subList(first(rows.size(), i -> rows.get(i).modRevision >= revision), rows.size());
+        return rows.subList(firstMatchingIndex(rows.size(), i -> rows.get(i).modRevision >= revision), rows.size());
     }
 
     /**
@@ -208,16 +208,16 @@ public final class SnapshotIndex {
     /** Returns the position of the first key that is greater than or equal to {@code key}. */
     private int position(ByteString key) {
         byte[] bytes = key.toByteArray();
-        return first(newest.size(), i -> Arrays.compareUnsigned(newest.get(i).key, bytes) >= 0);
+        return firstMatchingIndex(newest.size(), i -> Arrays.compareUnsigned(newest.get(i).key, bytes) >= 0);
     }
 
     /** Binary search for the first index at which a condition holds; {@code size} if there is none. */
-    private static int first(int size, IntPredicate holds) {
+    private static int firstMatchingIndex(int size, IntPredicate predicate) {
         int low = 0;
         int high = size;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (holds.test(middle)) {
+            if (predicate.test(middle)) {
                 high = middle;
             } else {
                 low = middle + 1;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name for a member added to a running cluster, empty until its first start
  * @param peerUrls sorted; at least one
  * @param clientUrls sorted; empty until the member publishes them
- * @param data the ID of the member's data directory; empty until the cluster has registered it
+ * @param dataId the ID of the member's data directory; empty until the cluster has registered it
  * @param capacityBytes the member's memory capacity for keys; 0 until published
  */
 public record ClusterMember(
@@ -20,7 +20,7 @@ public record ClusterMember(
         String name,
         List<MemberUrl> peerUrls,
         List<MemberUrl> clientUrls,
-        Optional<DataId> data,
+        Optional<DataId> dataId,
         long capacityBytes,
         Suffrage suffrage) {
 
@@ -68,23 +68,23 @@ public record ClusterMember(
     }
 
     public ClusterMember withSuffrage(Suffrage next) {
-        return new ClusterMember(id, name, peerUrls, clientUrls, data, capacityBytes, next);
+        return new ClusterMember(id, name, peerUrls, clientUrls, dataId, capacityBytes, next);
     }
 
     ClusterMember withAttributes(String newName, List<MemberUrl> newClientUrls) {
-        return new ClusterMember(id, newName, peerUrls, newClientUrls, data, capacityBytes, suffrage);
+        return new ClusterMember(id, newName, peerUrls, newClientUrls, dataId, capacityBytes, suffrage);
     }
 
     ClusterMember withPeerUrls(List<MemberUrl> newPeerUrls) {
-        return new ClusterMember(id, name, newPeerUrls, clientUrls, data, capacityBytes, suffrage);
+        return new ClusterMember(id, name, newPeerUrls, clientUrls, dataId, capacityBytes, suffrage);
     }
 
-    ClusterMember withData(DataId newData) {
-        return new ClusterMember(id, name, peerUrls, clientUrls, Optional.of(newData), capacityBytes, suffrage);
+    ClusterMember withDataId(DataId newDataId) {
+        return new ClusterMember(id, name, peerUrls, clientUrls, Optional.of(newDataId), capacityBytes, suffrage);
     }
 
     ClusterMember withCapacity(long newCapacityBytes) {
-        return new ClusterMember(id, name, peerUrls, clientUrls, data, newCapacityBytes, suffrage);
+        return new ClusterMember(id, name, peerUrls, clientUrls, dataId, newCapacityBytes, suffrage);
     }
 
     @Override
@@ -95,13 +95,13 @@ public record ClusterMember(
                         && member.name.equals(name)
                         && member.peerUrls.equals(peerUrls)
                         && member.clientUrls.equals(clientUrls)
-                        && member.data.equals(data)
+                        && member.dataId.equals(dataId)
                         && member.capacityBytes == capacityBytes
                         && member.suffrage == suffrage);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(id, name, peerUrls, clientUrls, data, capacityBytes, suffrage);
+        return Objects.hash(id, name, peerUrls, clientUrls, dataId, capacityBytes, suffrage);
     }
 }

@@ -108,26 +108,26 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         }
         Change added = add(id, peerUrls);
         return added instanceof Change.Done(Membership with)
-                ? with.suffrage(id, ClusterMember.Suffrage.LEARNER)
+                ? with.changeSuffrage(id, ClusterMember.Suffrage.LEARNER)
                 : added;
     }
 
     /** Promotes a learner to a voter. */
     public Change promote(MemberId id) {
-        return ofPresent(
+        return changeMember(
                 id,
                 member -> member.isLearner()
-                        ? suffrage(id, ClusterMember.Suffrage.VOTER)
+                        ? changeSuffrage(id, ClusterMember.Suffrage.VOTER)
                         : new Change.Rejected(Problem.NOT_LEARNER));
     }
 
-    private Change suffrage(MemberId id, ClusterMember.Suffrage suffrage) {
-        return ofPresent(id, member -> with(member.withSuffrage(suffrage)));
+    private Change changeSuffrage(MemberId id, ClusterMember.Suffrage suffrage) {
+        return changeMember(id, member -> with(member.withSuffrage(suffrage)));
     }
 
     /** Removes a member. Its ID is never reused. */
     public Change remove(MemberId id) {
-        return ofPresent(
+        return changeMember(
                 id,
                 member -> voters().equals(List.of(member))
                         ? new Change.Rejected(Problem.LAST_MEMBER)
@@ -139,8 +139,8 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      *
      * @param peerUrls at least one; may equal the current URLs
      */
-    public Change move(MemberId id, List<MemberUrl> peerUrls) {
-        return ofPresent(
+    public Change updatePeerUrls(MemberId id, List<MemberUrl> peerUrls) {
+        return changeMember(
                 id,
                 member -> isTaken(peerUrls, id)
                         ? new Change.Rejected(Problem.PEER_URL_EXISTS)
@@ -152,39 +152,39 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      *
      * @param capacityBytes the member's memory capacity for keys
      */
-    public Change publish(MemberId id, String name, List<MemberUrl> clientUrls, DataId data, long capacityBytes) {
-        return ofPresent(
+    public Change publish(MemberId id, String name, List<MemberUrl> clientUrls, DataId dataId, long capacityBytes) {
+        return changeMember(
                 id,
-                member -> hasOtherData(member, data)
+                member -> hasOtherDataId(member, dataId)
                         ? new Change.Rejected(Problem.OTHER_DATA)
                         : with(member.withAttributes(name, clientUrls)
-                                .withData(data)
+                                .withDataId(dataId)
                                 .withCapacity(capacityBytes)));
     }
 
     /** Registers a member's data directory; any other directory is rejected from then on. */
-    public Change admit(MemberId id, DataId data) {
-        return ofPresent(
+    public Change admit(MemberId id, DataId dataId) {
+        return changeMember(
                 id,
-                member -> hasOtherData(member, data)
+                member -> hasOtherDataId(member, dataId)
                         ? new Change.Rejected(Problem.OTHER_DATA)
-                        : with(member.withData(data)));
+                        : with(member.withDataId(dataId)));
     }
 
-    private Change ofPresent(MemberId id, Function<ClusterMember, Change> change) {
+    private Change changeMember(MemberId id, Function<ClusterMember, Change> change) {
         if (removed.contains(id)) {
             return new Change.Rejected(Problem.ID_REMOVED);
         }
         return member(id).map(change).orElseGet(() -> new Change.Rejected(Problem.ID_NOT_FOUND));
     }
 
-    private static boolean hasOtherData(ClusterMember member, DataId data) {
-        return member.data().filter(known -> !known.equals(data)).isPresent();
+    private static boolean hasOtherDataId(ClusterMember member, DataId dataId) {
+        return member.dataId().filter(known -> !known.equals(dataId)).isPresent();
     }
 
-    private boolean isTaken(List<MemberUrl> peerUrls, MemberId byOtherThan) {
+    private boolean isTaken(List<MemberUrl> peerUrls, MemberId excludedId) {
         return byId.values().stream()
-                .filter(member -> !member.id().equals(byOtherThan))
+                .filter(member -> !member.id().equals(excludedId))
                 .flatMap(member -> member.peerUrls().stream())
                 .anyMatch(peerUrls::contains);
     }

@@ -15,59 +15,59 @@ import java.util.Optional;
  * earlier releases ignored these settings.
  */
 final class ClusterFlags {
-    private static final Flag<Long> MAX_LEARNERS = used(
+    private static final Flag<Long> MAX_LEARNERS = supportedFlag(
             "max-learners",
             FlagTypes.lenient(FlagTypes.COUNT),
             "1",
             "The maximum number of learners; enforced by the member that receives the add request.");
-    private static final Flag<Long> EXPERIMENTAL_MAX_LEARNERS = used(
+    private static final Flag<Long> EXPERIMENTAL_MAX_LEARNERS = supportedFlag(
             "experimental-max-learners",
             FlagTypes.COUNT,
             "1",
             "Former name of --max-learners, which takes precedence.");
-    static final Flag<List<String>> GATES = used(
+    static final Flag<List<String>> GATES = supportedFlag(
             "feature-gates",
             FlagTypes.NAMES,
             "",
             "Comma-separated NAME=true or NAME=false; a gate takes precedence over its experimental flag.");
-    private static final Flag<Boolean> CHECKPOINT = used(
+    private static final Flag<Boolean> CHECKPOINT = supportedFlag(
             "experimental-enable-lease-checkpoint",
             FlagTypes.SWITCH,
             "false",
             "Gate LeaseCheckpoint: a new leader continues the remaining TTL of leases, to within 5 minutes.");
-    private static final Flag<Boolean> CHECKPOINT_PERSIST = used(
+    private static final Flag<Boolean> CHECKPOINT_PERSIST = supportedFlag(
             "experimental-enable-lease-checkpoint-persist",
             FlagTypes.SWITCH,
             "false",
             "Gate LeaseCheckpointPersist: checkpoints survive a restart. As in etcd 3.6, they do"
                     + " even without this gate.");
-    private static final Flag<Boolean> INITIAL_CHECK = used(
+    private static final Flag<Boolean> INITIAL_CHECK = supportedFlag(
             "experimental-initial-corrupt-check",
             FlagTypes.SWITCH,
             "false",
             "Gate InitialCorruptCheck: a restarted member exits if its v3 keys differ from those of its peers.");
-    private static final Flag<String> CHECK_TIME = used(
+    private static final Flag<String> CHECK_TIME = supportedFlag(
             "corrupt-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
             "0s",
             "Interval at which the leader compares all members and raises CORRUPT on a mismatch;" + " 0 disables it.");
-    private static final Flag<String> EXPERIMENTAL_CHECK_TIME = used(
+    private static final Flag<String> EXPERIMENTAL_CHECK_TIME = supportedFlag(
             "experimental-corrupt-check-time",
             FlagTypes.DURATION,
             "0s",
             "The name of --corrupt-check-time before etcd 3.6; the newer name takes precedence.");
-    private static final Flag<Boolean> COMPACT_CHECK = used(
+    private static final Flag<Boolean> COMPACT_CHECK = supportedFlag(
             "experimental-compact-hash-check-enabled",
             FlagTypes.lenient(FlagTypes.SWITCH),
             "false",
             "Gate CompactHashCheck: the leader compares all members after a compaction and"
                     + " raises CORRUPT on a mismatch.");
-    private static final Flag<String> COMPACT_CHECK_TIME = used(
+    private static final Flag<String> COMPACT_CHECK_TIME = supportedFlag(
             "compact-hash-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
             "1m",
             "Interval between CompactHashCheck runs.");
-    private static final Flag<String> EXPERIMENTAL_COMPACT_CHECK_TIME = used(
+    private static final Flag<String> EXPERIMENTAL_COMPACT_CHECK_TIME = supportedFlag(
             "experimental-compact-hash-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
             "1m",
@@ -103,8 +103,8 @@ final class ClusterFlags {
     private ClusterFlags() {}
 
     static int maxLearners(FlagValues settings) {
-        return (int)
-                Math.min(settings.value(given(settings, MAX_LEARNERS, EXPERIMENTAL_MAX_LEARNERS)), Integer.MAX_VALUE);
+        return (int) Math.min(
+                settings.value(preferredIfSet(settings, MAX_LEARNERS, EXPERIMENTAL_MAX_LEARNERS)), Integer.MAX_VALUE);
     }
 
     static boolean checkpointsLeases(FlagValues settings) {
@@ -114,9 +114,10 @@ final class ClusterFlags {
     static CorruptionChecks corruptionChecks(FlagValues settings) {
         return new CorruptionChecks(
                 isEnabled(settings, INITIAL_CHECK),
-                interval(settings, given(settings, CHECK_TIME, EXPERIMENTAL_CHECK_TIME)),
+                interval(settings, preferredIfSet(settings, CHECK_TIME, EXPERIMENTAL_CHECK_TIME)),
                 isEnabled(settings, COMPACT_CHECK)
-                        ? interval(settings, given(settings, COMPACT_CHECK_TIME, EXPERIMENTAL_COMPACT_CHECK_TIME))
+                        ? interval(
+                                settings, preferredIfSet(settings, COMPACT_CHECK_TIME, EXPERIMENTAL_COMPACT_CHECK_TIME))
                         : Duration.ZERO);
     }
 
@@ -172,11 +173,11 @@ final class ClusterFlags {
         }
     }
 
-    private static <T> Flag<T> given(FlagValues settings, Flag<T> preferred, Flag<T> old) {
+    private static <T> Flag<T> preferredIfSet(FlagValues settings, Flag<T> preferred, Flag<T> old) {
         return settings.isGiven(preferred) ? preferred : old;
     }
 
-    private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, String help) {
+    private static <T> Flag<T> supportedFlag(String name, FlagType<T> type, String defaultText, String help) {
         return new Flag<>(name, type, defaultText, new Used(Group.CLUSTER, help));
     }
 }

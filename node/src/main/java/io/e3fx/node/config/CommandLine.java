@@ -12,33 +12,33 @@ import java.util.List;
 final class CommandLine {
     private static final String SHORT_HELP = "h";
 
-    private final List<String> words;
+    private final List<String> arguments;
     private int next;
     private FlagValues settings = FlagValues.none();
 
-    private CommandLine(List<String> words) {
-        this.words = words;
+    private CommandLine(List<String> arguments) {
+        this.arguments = arguments;
     }
 
     /** Parses the arguments. Anything after a help flag is ignored. */
-    static FlagValues read(List<String> words) throws ConfigException {
-        var line = new CommandLine(words);
-        while (line.next < words.size() && !line.settings.value(Flags.HELP)) {
+    static FlagValues read(List<String> arguments) throws ConfigException {
+        var line = new CommandLine(arguments);
+        while (line.next < arguments.size() && !line.settings.value(Flags.HELP)) {
             line.readFlag();
         }
         return line.settings;
     }
 
     private void readFlag() throws ConfigException {
-        String word = words.get(next++);
+        String word = arguments.get(next++);
         if (word.equals("--")) {
-            if (next < words.size()) {
-                throw leftOver(words.get(next));
+            if (next < arguments.size()) {
+                throw unexpectedArgument(arguments.get(next));
             }
             return;
         }
         if (!word.startsWith("-") || word.length() == 1) {
-            throw leftOver(word);
+            throw unexpectedArgument(word);
         }
         String written = word.substring(word.startsWith("--") ? 2 : 1);
         if (written.startsWith("-") || written.startsWith("=")) {
@@ -61,10 +61,10 @@ final class CommandLine {
         if (flag.type().form() == Form.SWITCH) {
             return "true";
         }
-        if (next == words.size()) {
+        if (next == arguments.size()) {
             throw ConfigException.unparsable("flag needs an argument: -" + flag.name());
         }
-        return words.get(next++);
+        return arguments.get(next++);
     }
 
     private void accept(Flag<?> flag, String text) throws ConfigException {
@@ -78,7 +78,7 @@ final class CommandLine {
         }
     }
 
-    private static ConfigException leftOver(String word) {
+    private static ConfigException unexpectedArgument(String word) {
         return ConfigException.invalid("'" + word + "' is not a valid flag.");
     }
 }

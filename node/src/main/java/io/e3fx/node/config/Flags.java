@@ -22,42 +22,42 @@ import java.util.stream.Stream;
  * {@link ClientFlags} and {@link TlsFlags}; unsupported flags are in {@link OtherFlags} and {@link OtherVersions}.
  */
 final class Flags {
-    static final Flag<String> NAME = used("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
+    static final Flag<String> NAME = supportedFlag("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
     static final Flag<Path> DATA_DIR =
-            used("data-dir", FlagTypes.PATH, "", MEMBER, "Path to the data directory; NAME.etcd if empty.");
-    static final Flag<Path> WAL_DIR = used(
+            supportedFlag("data-dir", FlagTypes.PATH, "", MEMBER, "Path to the data directory; NAME.etcd if empty.");
+    static final Flag<Path> WAL_DIR = supportedFlag(
             "wal-dir",
             FlagTypes.PATH,
             "",
             MEMBER,
             "Path to the Raft log directory; inside the data directory if empty.");
-    static final Flag<Long> SNAPSHOT_COUNT = used(
+    static final Flag<Long> SNAPSHOT_COUNT = supportedFlag(
             "snapshot-count", FlagTypes.COUNT, "100000", MEMBER, "The maximum number of changes between snapshots.");
-    static final Flag<Long> MAX_SNAPSHOTS =
-            used("max-snapshots", FlagTypes.COUNT, "5", MEMBER, "The number of snapshots to retain; 0 keeps all.");
+    static final Flag<Long> MAX_SNAPSHOTS = supportedFlag(
+            "max-snapshots", FlagTypes.COUNT, "5", MEMBER, "The number of snapshots to retain; 0 keeps all.");
     static final Flag<Long> HEARTBEAT_INTERVAL =
-            used("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Heartbeat interval in milliseconds.");
-    static final Flag<Long> ELECTION_TIMEOUT = used(
+            supportedFlag("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Heartbeat interval in milliseconds.");
+    static final Flag<Long> ELECTION_TIMEOUT = supportedFlag(
             "election-timeout",
             FlagTypes.COUNT,
             "1000",
             MEMBER,
             "Election timeout in milliseconds; at least 5 heartbeat intervals, at most 50000.");
-    static final Flag<List<NodeUrl>> LISTEN_PEER_URLS = used(
+    static final Flag<List<NodeUrl>> LISTEN_PEER_URLS = supportedFlag(
             "listen-peer-urls", FlagTypes.URLS, "http://localhost:2380", MEMBER, "URLs to listen on for peer traffic.");
-    static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = used(
+    static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = supportedFlag(
             "listen-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             MEMBER,
             "URLs to listen on for client traffic: http, https, or a Unix socket as unix://PATH" + " or unixs://PATH.");
-    static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = used(
+    static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = supportedFlag(
             "listen-client-http-urls",
             FlagTypes.lenient(FlagTypes.URLS),
             "",
             MEMBER,
             "Additional URLs that serve clients over HTTP/1.1 only: everything but gRPC.");
-    static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = used(
+    static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = supportedFlag(
             "listen-metrics-urls",
             FlagTypes.URLS,
             "",
@@ -65,115 +65,116 @@ final class Flags {
             "Additional URLs that serve only /metrics, /health, /livez and /readyz; https uses"
                     + " the client TLS settings.");
 
-    static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = used(
+    static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = supportedFlag(
             "initial-advertise-peer-urls",
             FlagTypes.URLS,
             "http://localhost:2380",
             CLUSTER,
             "Peer URLs to advertise to the rest of the cluster.");
-    static final Flag<List<NodeUrl>> ADVERTISE_CLIENT_URLS = used(
+    static final Flag<List<NodeUrl>> ADVERTISE_CLIENT_URLS = supportedFlag(
             "advertise-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             CLUSTER,
             "Client URLs to advertise; required with --listen-client-urls.");
-    static final Flag<String> INITIAL_CLUSTER = used(
+    static final Flag<String> INITIAL_CLUSTER = supportedFlag(
             "initial-cluster",
             FlagTypes.TEXT,
             "",
             CLUSTER,
             "Initial members for bootstrapping, as NAME=PEER-URL,...; only this member if omitted.");
-    static final Flag<String> INITIAL_CLUSTER_TOKEN = used(
+    static final Flag<String> INITIAL_CLUSTER_TOKEN = supportedFlag(
             "initial-cluster-token",
             FlagTypes.TEXT,
             "etcd-cluster",
             CLUSTER,
             "Distinguishes clusters that have the same URLs; the cluster ID and member IDs are" + " derived from it.");
-    static final Flag<ClusterState> INITIAL_CLUSTER_STATE = used(
+    static final Flag<ClusterState> INITIAL_CLUSTER_STATE = supportedFlag(
             "initial-cluster-state",
             FlagTypes.STATE,
             "new",
             CLUSTER,
             "'new' to bootstrap a cluster, 'existing' to join a running one.");
-    static final Flag<Path> INITIAL_SNAPSHOT = used(
+    static final Flag<Path> INITIAL_SNAPSHOT = supportedFlag(
             "initial-snapshot",
             FlagTypes.PATH,
             "",
             CLUSTER,
             "Bootstrap from this file, written by 'etcdctl snapshot save' or 'e3fx save'; use it on all initial members.");
-    static final Flag<Boolean> FORCE_NEW_CLUSTER = used(
+    static final Flag<Boolean> FORCE_NEW_CLUSTER = supportedFlag(
             "force-new-cluster",
             FlagTypes.SWITCH,
             "false",
             CLUSTER,
             "Recover from a lost quorum: keep the data of this member and remove all other members.");
-    static final Flag<Boolean> STRICT_RECONFIG_CHECK = used(
+    static final Flag<Boolean> STRICT_RECONFIG_CHECK = supportedFlag(
             "strict-reconfig-check",
             FlagTypes.SWITCH,
             "true",
             CLUSTER,
             "Reject membership changes that would cause quorum loss.");
 
-    static final Flag<Boolean> ENABLE_V2 =
-            used("enable-v2", FlagTypes.SWITCH, "true", ACCESS, "Serve the v2 API (etcd's own default is false).");
-    static final Flag<List<String>> CORS = used(
+    static final Flag<Boolean> ENABLE_V2 = supportedFlag(
+            "enable-v2", FlagTypes.SWITCH, "true", ACCESS, "Serve the v2 API (etcd's own default is false).");
+    static final Flag<List<String>> CORS = supportedFlag(
             "cors",
             FlagTypes.ORIGINS,
             "*",
             ACCESS,
             "Comma-separated origins that are allowed to send cross-origin (CORS) requests.");
-    static final Flag<List<String>> HOST_WHITELIST = used(
+    static final Flag<List<String>> HOST_WHITELIST = supportedFlag(
             "host-whitelist",
             FlagTypes.WORDS,
             "*",
             ACCESS,
             "Comma-separated host names that are accepted in requests.");
 
-    static final Flag<LogLevel> LOG_LEVEL = used(
+    static final Flag<LogLevel> LOG_LEVEL = supportedFlag(
             "log-level",
             FlagTypes.LOG_LEVEL,
             "info",
             PROCESS,
             "debug, info, warn or error; panic and fatal are treated as error.");
     static final Flag<Boolean> DEBUG =
-            used("debug", FlagTypes.SWITCH, "false", PROCESS, "The same as --log-level=debug.");
-    static final Flag<List<String>> LOG_OUTPUTS = used(
+            supportedFlag("debug", FlagTypes.SWITCH, "false", PROCESS, "The same as --log-level=debug.");
+    static final Flag<List<String>> LOG_OUTPUTS = supportedFlag(
             "log-outputs",
             FlagTypes.NAMES,
             "default",
             PROCESS,
             "Log destinations: stderr (also selected by default and systemd/journal), stdout, or"
                     + " files to append to.");
-    static final Flag<List<String>> LOG_OUTPUT = used(
+    static final Flag<List<String>> LOG_OUTPUT = supportedFlag(
             "log-output", FlagTypes.NAMES, "default", PROCESS, "Former name of --log-outputs, which takes precedence.");
-    static final Flag<Path> CONFIG_FILE = used(
+    static final Flag<Path> CONFIG_FILE = supportedFlag(
             "config-file",
             FlagTypes.PATH,
             "",
             PROCESS,
             "YAML configuration file; if set, other flags and environment variables are ignored.");
-    static final Flag<Boolean> EXIT_ON_STDIN_CLOSE = used(
+    static final Flag<Boolean> EXIT_ON_STDIN_CLOSE = supportedFlag(
             "exit-on-stdin-close",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
             "Exit when standard input closes; for a member started by another program.");
-    static final Flag<Path> STAY_FILE = used(
+    static final Flag<Path> STAY_FILE = supportedFlag(
             "stay-file",
             FlagTypes.PATH,
             "",
             PROCESS,
             "Keep running after standard input closes while this file exists or the 'lock' file"
                     + " next to it is locked.");
-    static final Flag<Boolean> FAULT_INJECTION = used(
+    static final Flag<Boolean> FAULT_INJECTION = supportedFlag(
             "fault-injection",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
             "Allow injecting faults and clock skew, for testing.");
     static final Flag<Boolean> VERSION =
-            used("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
-    static final Flag<Boolean> HELP = used("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
+            supportedFlag("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
+    static final Flag<Boolean> HELP =
+            supportedFlag("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
 
     /** All known flags; the supported ones come first, in help order. */
     static final List<Flag<?>> ALL = Stream.of(
@@ -239,7 +240,8 @@ final class Flags {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, Group group, String help) {
+    private static <T> Flag<T> supportedFlag(
+            String name, FlagType<T> type, String defaultText, Group group, String help) {
         return new Flag<>(name, type, defaultText, new Used(group, help));
     }
 }

@@ -34,12 +34,12 @@ public sealed interface Invocation {
      * Reads the settings from the command line and the environment, or only from the configuration file if one is
      * given.
      *
-     * @param words the arguments after the program name
+     * @param arguments the arguments after the program name
      * @param environment all variables; only those starting with {@code ETCD_} are used
      * @throws ConfigException if the settings are invalid or conflict
      */
-    static Invocation of(List<String> words, Map<String, String> environment) throws ConfigException {
-        FlagValues commandLine = CommandLine.read(words);
+    static Invocation of(List<String> arguments, Map<String, String> environment) throws ConfigException {
+        FlagValues commandLine = CommandLine.read(arguments);
         if (commandLine.value(Flags.HELP)) {
             return new Help();
         }
@@ -49,7 +49,7 @@ public sealed interface Invocation {
         LoadedSettings loaded = read(commandLine, new Environment(environment));
         var warnings = new ArrayList<>(loaded.warnings());
         warnings.addAll(loaded.settings().warnings());
-        warnings.addAll(withoutEffect(loaded.settings()));
+        warnings.addAll(ignoredFlagWarnings(loaded.settings()));
         warnings.addAll(TlsAssembly.warnings(loaded.settings()));
         warnings.addAll(ClusterFlags.warnings(loaded.settings()));
         warnings.addAll(V3Flags.warnings(loaded.settings()));
@@ -58,8 +58,8 @@ public sealed interface Invocation {
     }
 
     /** Checks that each argument is a complete flag, such as {@code --name=x}, and needs no separate value argument. */
-    static void requireSelfContained(List<String> words) throws ConfigException {
-        for (String word : words) {
+    static void requireSelfContained(List<String> arguments) throws ConfigException {
+        for (String word : arguments) {
             var _ = CommandLine.read(List.of(word));
         }
     }
@@ -83,7 +83,7 @@ public sealed interface Invocation {
         return new LoadedSettings(loaded.settings(), warnings);
     }
 
-    private static List<String> withoutEffect(FlagValues settings) throws ConfigException {
+    private static List<String> ignoredFlagWarnings(FlagValues settings) throws ConfigException {
         var warnings = new ArrayList<String>();
         for (Flag<?> flag : settings.flags()) {
             switch (flag.treatment()) {

@@ -242,8 +242,8 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         /**
          * The node exits when standard input closes, which means that its parent process is gone.
          *
-         * @param unless a file that keeps the node running as long as it exists
+         * @param stayFile a file that keeps the node running as long as it exists
          */
-        record ExitOnClose(Optional<Path> unless) implements StandardInput {}
+        record ExitOnClose(Optional<Path> stayFile) implements StandardInput {}
     }
 }

@@ -17,14 +17,16 @@ final class TlsAssembly {
     private TlsAssembly() {}
 
     /** Returns the client TLS settings; empty if no listen URL uses TLS. */
-    static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
+    static Optional<TlsSettings> client(
+            FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> selfSigned)
             throws ConfigException {
-        Optional<NodeUrl> secure = secure(listen);
+        Optional<NodeUrl> secure = firstSecureUrl(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
         }
-        Path certificate = own.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.CERT_FILE));
-        Path key = own.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.KEY_FILE));
+        Path certificate =
+                selfSigned.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.CERT_FILE));
+        Path key = selfSigned.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.KEY_FILE));
         checkPair(
                 certificate,
                 key,
@@ -42,27 +44,29 @@ final class TlsAssembly {
     }
 
     /** Returns the peer TLS settings; empty if the listen URLs, which all have the same scheme, are http. */
-    static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
+    static Optional<TlsSettings> peer(
+            FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> selfSigned)
             throws ConfigException {
-        Optional<NodeUrl> secure = secure(listen);
+        Optional<NodeUrl> secure = firstSecureUrl(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
         }
-        Path certificate = own.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.PEER_CERT_FILE));
-        Path key = own.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.PEER_KEY_FILE));
+        Path certificate =
+                selfSigned.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.PEER_CERT_FILE));
+        Path key = selfSigned.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.PEER_KEY_FILE));
         checkPair(
                 certificate,
                 key,
                 "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
                         .formatted(secure.get().text().substring("https://".length())));
-        if (own.isPresent()
+        if (selfSigned.isPresent()
                 && (peerCertificates(settings) != Certificates.NOT_REQUESTED
                         || !(allowedPeer(settings) instanceof AllowedName.Any))) {
             throw ConfigException.invalid(
                     "--peer-auto-tls cannot authenticate members; set --peer-cert-file and --peer-key-file.");
         }
         var clients = new Clients(
-                own.isPresent() ? Certificates.UNVERIFIED : peerCertificates(settings),
+                selfSigned.isPresent() ? Certificates.UNVERIFIED : peerCertificates(settings),
                 peerCa(settings),
                 given(settings.value(TlsFlags.PEER_CRL_FILE)),
                 allowedPeer(settings));
@@ -108,7 +112,7 @@ final class TlsAssembly {
                 .distinct()
                 .toList();
         int years = Math.clamp(settings.value(TlsFlags.SELF_SIGNED_YEARS), 1, 1000);
-        return secure(listen).map(_ -> new SelfSignedCertificate(folder, hosts, years));
+        return firstSecureUrl(listen).map(_ -> new SelfSignedCertificate(folder, hosts, years));
     }
 
     private static Versions versions(FlagValues settings) throws ConfigException {
@@ -126,7 +130,7 @@ final class TlsAssembly {
     /** Returns a warning for each TLS setting that is ignored. */
     static List<String> warnings(FlagValues settings) {
         var warnings = new ArrayList<String>();
-        warnings.addAll(ignored(
+        warnings.addAll(ignoredFlagWarnings(
                 settings,
                 Stream.concat(
                                 settings.urls(Flags.LISTEN_CLIENT_URLS).stream(),
@@ -137,7 +141,7 @@ final class TlsAssembly {
                         "key/cert files",
                         List.of(TlsFlags.CERT_FILE, TlsFlags.KEY_FILE),
                         TlsFlags.CLIENT_CERT_AUTH)));
-        warnings.addAll(ignored(
+        warnings.addAll(ignoredFlagWarnings(
                 settings,
                 settings.urls(Flags.LISTEN_PEER_URLS),
                 new Port(
@@ -162,7 +166,7 @@ final class TlsAssembly {
     /** The client or peer TLS flags that are ignored for a plain HTTP URL. */
     private record Port(String kind, String filesText, List<Flag<Path>> files, Flag<Boolean> certAuth) {}
 
-    private static List<String> ignored(FlagValues settings, List<NodeUrl> listen, Port port) {
+    private static List<String> ignoredFlagWarnings(FlagValues settings, List<NodeUrl> listen, Port port) {
         var warnings = new ArrayList<String>();
         for (NodeUrl url : listen) {
             if (url.scheme().isSecure()) {
@@ -181,7 +185,7 @@ final class TlsAssembly {
         return warnings;
     }
 
-    private static Optional<NodeUrl> secure(List<NodeUrl> urls) {
+    private static Optional<NodeUrl> firstSecureUrl(List<NodeUrl> urls) {
         return urls.stream().filter(url -> url.scheme().isSecure()).findFirst();
     }
 

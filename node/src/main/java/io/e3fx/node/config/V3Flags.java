@@ -12,51 +12,51 @@ import java.util.regex.Pattern;
 
 /** Defines the supported v3 API flags and builds the v3 settings from them. */
 final class V3Flags {
-    static final Flag<Boolean> GATEWAY = used(
+    static final Flag<Boolean> GATEWAY = supportedFlag(
             "enable-grpc-gateway",
             FlagTypes.SWITCH,
             "true",
             "Enable the gRPC gateway, which serves the v3 API as JSON under /v3/.");
-    static final Flag<Long> MAX_TXN_OPS = used(
+    static final Flag<Long> MAX_TXN_OPS = supportedFlag(
             "max-txn-ops",
             FlagTypes.COUNT,
             "128",
             "The maximum number of comparisons or operations in each list of a v3 transaction.");
-    static final Flag<Long> MAX_REQUEST_BYTES = used(
+    static final Flag<Long> MAX_REQUEST_BYTES = supportedFlag(
             "max-request-bytes",
             FlagTypes.COUNT,
             "1572864",
             "The maximum size of a v3 request in bytes. A value above the default needs a heap about 36 times that size.");
-    static final Flag<Long> QUOTA = used(
+    static final Flag<Long> QUOTA = supportedFlag(
             "quota-backend-bytes",
             FlagTypes.INTEGER,
             "0",
             "Quota for v3 keys and history in bytes; the smallest among all members applies."
                     + " 0 derives it from the heap.");
-    static final Flag<String> COMPACTION_MODE = used(
+    static final Flag<String> COMPACTION_MODE = supportedFlag(
             "auto-compaction-mode",
             FlagTypes.TEXT,
             "periodic",
             "How to interpret --auto-compaction-retention: 'periodic' for a duration, 'revision'" + " for revisions.");
-    static final Flag<String> COMPACTION_RETENTION = used(
+    static final Flag<String> COMPACTION_RETENTION = supportedFlag(
             "auto-compaction-retention",
             FlagTypes.TEXT,
             "0",
             "How much v3 history to retain: hours, a duration such as 30m, or a number of"
                     + " revisions; 0 keeps all.");
 
-    static final Flag<Boolean> COMPACTION_NEAR_QUOTA = used(
+    static final Flag<Boolean> COMPACTION_NEAR_QUOTA = supportedFlag(
             "auto-compaction-near-quota",
             FlagTypes.SWITCH,
             "false",
             "Also compact, regardless of the retention, when the history is about to exhaust the quota.");
 
-    static final Flag<String> PROGRESS_INTERVAL = used(
+    static final Flag<String> PROGRESS_INTERVAL = supportedFlag(
             "watch-progress-notify-interval",
             FlagTypes.lenient(FlagTypes.DURATION),
             "10m",
             "Time between progress notifications to an idle watcher that requests them; at least 100ms.");
-    static final Flag<String> EXPERIMENTAL_PROGRESS_INTERVAL = used(
+    static final Flag<String> EXPERIMENTAL_PROGRESS_INTERVAL = supportedFlag(
             "experimental-watch-progress-notify-interval",
             FlagTypes.DURATION,
             "10m",
@@ -145,7 +145,7 @@ final class V3Flags {
                 .filter(period -> !period.isNegative());
     }
 
-    private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, String help) {
+    private static <T> Flag<T> supportedFlag(String name, FlagType<T> type, String defaultText, String help) {
         return new Flag<>(name, type, defaultText, new Used(Group.V3, help));
     }
 }

@@ -27,8 +27,8 @@ public final class ClientFaults {
     /** For each hold, an action that releases it if its fault has ended. */
     private final Set<Runnable> releases = ConcurrentHashMap.newKeySet();
 
-    private final AtomicInteger pendingCuts = new AtomicInteger();
-    private final AtomicInteger cuts = new AtomicInteger();
+    private final AtomicInteger pendingDisconnects = new AtomicInteger();
+    private final AtomicInteger disconnects = new AtomicInteger();
     private volatile List<Timed> faults = List.of();
 
     /**
@@ -36,7 +36,7 @@ public final class ClientFaults {
      *
      * @return false if {@link Faults#MAX_ACTIVE} faults are already active
      */
-    public synchronized boolean begin(ClientFault fault, Duration duration) {
+    public synchronized boolean inject(ClientFault fault, Duration duration) {
         List<Timed> next = new ArrayList<>(faults);
         next.removeIf(old ->
                 old.fault().kind() == fault.kind() && old.fault().prefix().equals(fault.prefix()));
@@ -71,70 +71,71 @@ public final class ClientFaults {
     }
 
     /** The number of holds that have not ended. */
-    public int holds() {
+    public int holdCount() {
         return releases.size();
     }
 
     /** Returns true if no fault is active. Cheap enough to call for every request. */
     public boolean isIdle() {
-        return faults.isEmpty() && pendingCuts.get() == 0;
+        return faults.isEmpty() && pendingDisconnects.get() == 0;
     }
 
     /**
      * Returns a hold if a fault of this kind affects a call. The hold completes when the fault ends or, for a delay
      * fault, when the longest matching delay has elapsed.
      *
-     * @param touches whether the call concerns keys with a given prefix; called on any thread
+     * @param matchesPrefix whether the call concerns keys with a given prefix; called on any thread
      */
-    public Optional<CompletableFuture<Void>> hold(Kind kind, Predicate<String> touches) {
-        if (!affects(kind, touches)) {
+    public Optional<CompletableFuture<Void>> hold(Kind kind, Predicate<String> matchesPrefix) {
+        if (!affects(kind, matchesPrefix)) {
             return Optional.empty();
         }
-        CompletableFuture<Void> hold = holdWhile(() -> affects(kind, touches));
-        long millis = matching(kind, touches)
+        CompletableFuture<Void> hold = holdWhile(() -> affects(kind, matchesPrefix));
+        long millis = matching(kind, matchesPrefix)
                 .mapToLong(fault -> fault.delay().toMillis())
                 .max()
                 .orElse(0);
         return Optional.of(kind == Kind.DELAY ? hold.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS) : hold);
     }
 
-    private boolean affects(Kind kind, Predicate<String> touches) {
+    private boolean affects(Kind kind, Predicate<String> matchesPrefix) {
         return !isIdle()
-                && ((kind == Kind.STALL_WATCHES && pendingCuts.get() > 0)
-                        || matching(kind, touches).findAny().isPresent());
+                && ((kind == Kind.STALL_WATCHES && pendingDisconnects.get() > 0)
+                        || matching(kind, matchesPrefix).findAny().isPresent());
     }
 
-    private Stream<ClientFault> matching(Kind kind, Predicate<String> touches) {
+    private Stream<ClientFault> matching(Kind kind, Predicate<String> matchesPrefix) {
         return faults.stream()
                 .map(Timed::fault)
-                .filter(fault -> fault.kind() == kind && (fault.prefix().isEmpty() || touches.test(fault.prefix())));
+                .filter(fault ->
+                        fault.kind() == kind && (fault.prefix().isEmpty() || matchesPrefix.test(fault.prefix())));
     }
 
-    /** Returns a hold that completes the next time that {@link #cutWatchesAfter} ends the watch streams. */
-    public CompletableFuture<Void> nextCut() {
-        int before = cuts.get();
-        return holdWhile(() -> cuts.get() == before);
+    /** Returns a hold that completes the next time that {@link #disconnectWatchesAfter} ends the watch streams. */
+    public CompletableFuture<Void> nextDisconnect() {
+        int before = disconnects.get();
+        return holdWhile(() -> disconnects.get() == before);
     }
 
     /**
      * Stalls all watches while {@code work} runs, so that they miss the revisions that it creates. If the work
      * succeeds, ends all v3 watch streams.
      */
-    public <T> CompletableFuture<T> cutWatchesAfter(Supplier<CompletableFuture<T>> work) {
-        pendingCuts.incrementAndGet();
+    public <T> CompletableFuture<T> disconnectWatchesAfter(Supplier<CompletableFuture<T>> work) {
+        pendingDisconnects.incrementAndGet();
         return work.get().whenComplete((_, failure) -> {
             if (failure == null) {
-                cuts.incrementAndGet();
+                disconnects.incrementAndGet();
                 releases.forEach(Runnable::run);
             }
-            pendingCuts.decrementAndGet();
+            pendingDisconnects.decrementAndGet();
             releases.forEach(Runnable::run);
         });
     }
 
-    private CompletableFuture<Void> holdWhile(BooleanSupplier lasts) {
+    private CompletableFuture<Void> holdWhile(BooleanSupplier condition) {
         CompletableFuture<Void> hold = new CompletableFuture<>();
-        Runnable release = () -> releaseUnless(hold, lasts);
+        Runnable release = () -> releaseUnless(hold, condition);
         releases.add(release);
         var _ = hold.whenComplete((_, _) -> releases.remove(release));
         // Check once now, because the fault may have ended before the hold was registered.
@@ -142,8 +143,8 @@ public final class ClientFaults {
         return hold;
     }
 
-    private static void releaseUnless(CompletableFuture<Void> hold, BooleanSupplier lasts) {
-        if (!lasts.getAsBoolean()) {
+    private static void releaseUnless(CompletableFuture<Void> hold, BooleanSupplier condition) {
+        if (!condition.getAsBoolean()) {
             hold.complete(null);
         }
     }

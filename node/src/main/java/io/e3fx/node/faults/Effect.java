@@ -10,7 +10,7 @@ public sealed interface Effect {
     record Drop() implements Effect {}
 
     /** The message is delayed; message order is preserved. */
-    record Delay(Duration by) implements Effect {}
+    record Delay(Duration duration) implements Effect {}
 
     /** The call fails immediately, like a refused connection. */
     record Refuse() implements Effect {}

@@ -37,7 +37,7 @@ public final class Faults {
      * @return false if {@link #MAX_ACTIVE} faults are already active
      * @throws IllegalArgumentException if the duration is out of range
      */
-    public synchronized boolean begin(Fault fault, Duration duration) {
+    public synchronized boolean inject(Fault fault, Duration duration) {
         if (!duration.isPositive() || duration.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException("invalid fault duration: " + duration);
         }
@@ -70,7 +70,7 @@ public final class Faults {
      *
      * @param peer empty if unknown, in which case only faults for all peers apply
      */
-    public Optional<Effect> on(Optional<MemberId> peer, Direction direction) {
+    public Optional<Effect> effectOn(Optional<MemberId> peer, Direction direction) {
         if (faults.isEmpty()) {
             return Optional.empty();
         }

@@ -40,7 +40,7 @@ final class Deadlines {
 
     // Guarded by this.
     private final Map<Long, Deadline> byLease = new HashMap<>();
-    private long seenStarts;
+    private long seenSequence;
     private long lastReadNanos;
     private long pausedNanos;
 
@@ -49,7 +49,7 @@ final class Deadlines {
         this.lastReadNanos = nanoTime.getAsLong();
     }
 
-    private record Deadline(long start, long endNanos, Phase phase) {}
+    private record Deadline(long startSequence, long endNanos, Phase phase) {}
 
     private enum Phase {
         RUNNING,
@@ -58,10 +58,10 @@ final class Deadlines {
     }
 
     /** Starts the timers of new leases and drops those of revoked leases. */
-    synchronized void follow(V3Leases leases) {
+    synchronized void syncWith(V3Leases leases) {
         long now = now();
-        if (leases.starts() != seenStarts) {
-            seenStarts = leases.starts();
+        if (leases.lastSequence() != seenSequence) {
+            seenSequence = leases.lastSequence();
             leases.byId().values().forEach(lease -> current(leases, lease, now));
         }
         if (byLease.size() > leases.byId().size()) {
@@ -79,7 +79,7 @@ final class Deadlines {
         Deadline deadline = current(leases, lease, now);
         boolean isRunning = deadline.phase() == Phase.RUNNING;
         if (isRunning) {
-            byLease.put(lease.id(), running(deadline.start(), lease.ttlSeconds(), now));
+            byLease.put(lease.id(), running(deadline.startSequence(), lease.ttlSeconds(), now));
         }
         return isRunning;
     }
@@ -87,7 +87,7 @@ final class Deadlines {
     /** Discards all deadlines, so that each lease's timer restarts when the lease is next seen. */
     synchronized void clear() {
         byLease.clear();
-        seenStarts = 0;
+        seenSequence = 0;
     }
 
     /** Returns the remaining TTL, which is never negative. */
@@ -110,8 +110,8 @@ final class Deadlines {
             if (lease.isEmpty()) {
                 continue;
             }
-            expired.add(new V3Leases.Run(entry.getKey(), deadline.start()));
-            entry.setValue(new Deadline(deadline.start(), deadline.endNanos(), Phase.EXPIRED));
+            expired.add(new V3Leases.Run(entry.getKey(), deadline.startSequence()));
+            entry.setValue(new Deadline(deadline.startSequence(), deadline.endNanos(), Phase.EXPIRED));
             keys += lease.get().keys().size();
             if (expired.size() >= MAX_BATCH_LEASES || keys >= MAX_BATCH_KEYS) {
                 break;
@@ -132,7 +132,8 @@ final class Deadlines {
         for (V3Lease lease : leases.byId().values()) {
             long leftSeconds = Math.ceilDiv(current(leases, lease, now).endNanos() - now, SECONDS.toNanos(1));
             if (leftSeconds > 0 && lease.remainingSeconds() - leftSeconds >= interval.toSeconds()) {
-                due.add(new V3Leases.Checkpoint(new V3Leases.Run(lease.id(), leases.start(lease)), leftSeconds));
+                due.add(new V3Leases.Checkpoint(
+                        new V3Leases.Run(lease.id(), leases.startSequence(lease)), leftSeconds));
                 selected.accept(lease.id());
             }
             if (due.size() >= MAX_BATCH_LEASES) {
@@ -148,16 +149,16 @@ final class Deadlines {
      */
     private Deadline current(V3Leases leases, V3Lease lease, long now) {
         Deadline known = byLease.get(lease.id());
-        if (known != null && known.start() >= leases.start(lease)) {
+        if (known != null && known.startSequence() >= leases.startSequence(lease)) {
             return known;
         }
-        Deadline first = running(leases.start(lease), lease.remainingSeconds(), now);
+        Deadline first = running(leases.startSequence(lease), lease.remainingSeconds(), now);
         byLease.put(lease.id(), first);
         return first;
     }
 
-    private static Deadline running(long start, long seconds, long now) {
-        return new Deadline(start, now + SECONDS.toNanos(seconds), Phase.RUNNING);
+    private static Deadline running(long startSequence, long seconds, long now) {
+        return new Deadline(startSequence, now + SECONDS.toNanos(seconds), Phase.RUNNING);
     }
 
     private long now() {

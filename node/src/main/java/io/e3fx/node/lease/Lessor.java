@@ -77,12 +77,12 @@ public final class Lessor implements LeaseTimes {
             return;
         }
         V3Leases leases = applied.state().v3().leases();
-        deadlines.follow(leases);
+        deadlines.syncWith(leases);
         if (!proposed.isDone()) {
             return;
         }
         if (term != leadership.raftTerm()) {
-            begin(leadership.raftTerm(), leases);
+            beginTerm(leadership.raftTerm(), leases);
             return;
         }
         List<V3Leases.Run> expired = deadlines.expired(leases);
@@ -115,7 +115,7 @@ public final class Lessor implements LeaseTimes {
         }
     }
 
-    private void begin(long newTerm, V3Leases leases) {
+    private void beginTerm(long newTerm, V3Leases leases) {
         if (leases.byId().isEmpty()) {
             term = newTerm;
             return;
@@ -147,10 +147,11 @@ public final class Lessor implements LeaseTimes {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             if (!deadlines.renew(leases, lease)) {
-                return revoked(id);
+                return awaitRevocation(id);
             }
             return lease.checkpointSeconds() > 0 || checkpointed.containsKey(id)
-                    ? clearCheckpoint(new V3Leases.Run(id, leases.start(lease))).thenCompose(_ -> renew(id))
+                    ? clearCheckpoint(new V3Leases.Run(id, leases.startSequence(lease)))
+                            .thenCompose(_ -> renew(id))
                     : CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(lease.ttlSeconds())));
         });
     }
@@ -172,7 +173,7 @@ public final class Lessor implements LeaseTimes {
      * Waits until an expired lease has been revoked, because a lease must not be reported as gone while its keys are
      * still visible.
      */
-    private CompletableFuture<Optional<Duration>> revoked(long id) {
+    private CompletableFuture<Optional<Duration>> awaitRevocation(long id) {
         return proposed.thenCompose(
                 _ -> consensus.applied().state().v3().leases().byId().containsKey(id)
                         ? CompletableFuture.failedFuture(new NotCommittedException("the lease is about to be revoked"))
@@ -180,7 +181,7 @@ public final class Lessor implements LeaseTimes {
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> remaining(long id) {
+    public CompletableFuture<Optional<Duration>> remainingTtl(long id) {
         return leases().thenApply(leases ->
                 Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.remaining(leases, lease)));
     }

@@ -107,7 +107,7 @@ public final class AppliedCodec {
         V3Store v3 = V3Store.EMPTY;
         AuthStore v3Auth = AuthStore.EMPTY;
         if (format != DataFormat.ONE) {
-            heap.checkFor(store.bytes() + in.number());
+            heap.checkKeysFit(store.bytes() + in.number());
             v3 = V3StoreCodec.read(in, format);
             v3Auth = V3AuthCodec.read(in);
             membership = MembershipCodec.readLearners(in, membership);
@@ -117,7 +117,7 @@ public final class AppliedCodec {
         if (!MessageDigest.isEqual(expected, digested.readNBytes(expected.length))) {
             throw new CorruptDataException("the snapshot's checksum does not match");
         }
-        in.end();
+        in.requireEnd();
         return new Applied(
                 new State(format, membership, clusterVersion, marks, new State.V2(store, auth, counts), v3, v3Auth),
                 raftIndex,

@@ -82,7 +82,7 @@ public final class BatchCodec {
             for (int i = 0; i < count; i++) {
                 commands.add(read(in));
             }
-            in.end();
+            in.requireEnd();
             return new Batch(origin, sequence, commands);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptDataException("invalid batch", e);
@@ -170,7 +170,7 @@ public final class BatchCodec {
     private static Command<?> read(Decoder in) throws IOException {
         int tag = in.tag();
         Instant at = in.instant();
-        if (KeyCommandCodec.reads(tag)) {
+        if (KeyCommandCodec.supportsTag(tag)) {
             return new Command.V2Write(KeyCommandCodec.read(tag, in), at);
         }
         return switch (tag) {

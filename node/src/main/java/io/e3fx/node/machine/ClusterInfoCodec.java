@@ -30,13 +30,13 @@ public final class ClusterInfoCodec {
 
     private ClusterInfoCodec() {}
 
-    public static byte[] encode(ClusterInfo known) {
+    public static byte[] encode(ClusterInfo clusterInfo) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 10);
         Encoder out = new Encoder(bytes);
         try {
-            boolean hasLearners = known.membership().members().stream().anyMatch(ClusterMember::isLearner);
+            boolean hasLearners = clusterInfo.membership().members().stream().anyMatch(ClusterMember::isLearner);
             out.tag(hasLearners ? VERSION : WITHOUT_LEARNERS);
-            InitialMembers initialMembers = known.initialMembers();
+            InitialMembers initialMembers = clusterInfo.initialMembers();
             out.text(initialMembers.token());
             out.number(initialMembers.peerUrlsByName().size());
             for (Map.Entry<String, List<MemberUrl>> initialMember :
@@ -44,21 +44,23 @@ public final class ClusterInfoCodec {
                 out.text(initialMember.getKey());
                 out.urls(initialMember.getValue());
             }
-            MembershipCodec.write(out, known.membership());
-            out.number(known.raftIndex());
-            out.number(known.voters().size());
-            for (MemberId voter : known.voters().stream().sorted().toList()) {
+            MembershipCodec.write(out, clusterInfo.membership());
+            out.number(clusterInfo.raftIndex());
+            out.number(clusterInfo.voters().size());
+            for (MemberId voter : clusterInfo.voters().stream().sorted().toList()) {
                 out.number(voter.value());
             }
-            out.number(known.seenDataIds().size());
+            out.number(clusterInfo.seenDataIds().size());
             for (MemberId member :
-                    known.seenDataIds().keySet().stream().sorted().toList()) {
+                    clusterInfo.seenDataIds().keySet().stream().sorted().toList()) {
                 out.number(member.value());
-                out.number(
-                        known.seenDataIds().getOrDefault(member, new DataId(0)).value());
+                out.number(clusterInfo
+                        .seenDataIds()
+                        .getOrDefault(member, new DataId(0))
+                        .value());
             }
             if (hasLearners) {
-                MembershipCodec.writeLearners(out, known.membership());
+                MembershipCodec.writeLearners(out, clusterInfo.membership());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("unexpected I/O error on a byte array", e);
@@ -99,7 +101,7 @@ public final class ClusterInfoCodec {
             if (version == VERSION) {
                 membership = MembershipCodec.readLearners(in, membership);
             }
-            in.end();
+            in.requireEnd();
             return new ClusterInfo(
                     new InitialMembers(token, peerUrlsByName), membership, raftIndex, voters, seenDataIds);
         } catch (IOException | IllegalArgumentException e) {

@@ -99,7 +99,7 @@ public sealed interface Command<R> {
             MemberId member,
             String name,
             List<MemberUrl> clientUrls,
-            DataId data,
+            DataId dataId,
             long capacityBytes,
             Instant acceptedAt)
             implements Command<Optional<Membership.Problem>> {
@@ -161,7 +161,7 @@ public sealed interface Command<R> {
     record RemoveMember(MemberId member, Instant acceptedAt) implements MemberChange {}
 
     /** Registers the current data directory of an added member. The leader proposes this before the member may vote. */
-    record AdmitMember(MemberId member, DataId data, Instant acceptedAt)
+    record AdmitMember(MemberId member, DataId dataId, Instant acceptedAt)
             implements Command<Optional<Membership.Problem>> {}
 
     /** Sets the cluster version, unless it is already set. Proposed by the leader. */

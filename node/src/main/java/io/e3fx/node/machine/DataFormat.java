@@ -45,7 +45,7 @@ public enum DataFormat {
     }
 
     /** Returns the newer of the two formats. */
-    DataFormat orLater(DataFormat other) {
+    DataFormat max(DataFormat other) {
         return compareTo(other) < 0 ? other : this;
     }
 }

@@ -139,7 +139,7 @@ final class Decoder {
     }
 
     /** Checks that there is no trailing data. */
-    void end() throws IOException {
+    void requireEnd() throws IOException {
         if (in.read() >= 0) {
             throw new CorruptDataException("unexpected trailing data");
         }

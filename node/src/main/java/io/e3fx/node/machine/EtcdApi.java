@@ -50,7 +50,7 @@ public enum EtcdApi {
             case V3 ->
                 state.v3Auth()
                         .user(name)
-                        .filter(V3User::isRoot)
+                        .filter(V3User::hasRootRole)
                         .map(user -> new RootUser(user.password().map(V3PasswordHash::text)));
         };
     }

@@ -135,7 +135,7 @@ public final class EtcdSnapshots {
         SnapshotInfo info = file.info();
         long[] bytes = {0};
         file.forEachChange(_ -> {}, change -> bytes[0] += version(change).bytes());
-        heap.checkFor(bytes[0]);
+        heap.checkKeysFit(bytes[0]);
         List<KeyValue> log = new ArrayList<>();
         file.forEachChange(_ -> {}, change -> log.add(version(change)));
         TreePMap<Long, V3Lease> leases = TreePMap.empty();

@@ -74,7 +74,7 @@ public record Heap(long bytes) {
      *
      * @throws InsufficientHeapException with a one-line message if the keys do not fit
      */
-    public void checkFor(long keyBytes) throws InsufficientHeapException {
+    public void checkKeysFit(long keyBytes) throws InsufficientHeapException {
         if (keyBytes > bytes / 2) {
             throw new InsufficientHeapException(
                     "the cluster's keys use " + mebibytes(keyBytes) + " MiB, too much for a heap of " + mebibytes(bytes)

@@ -25,7 +25,7 @@ final class KeyCommandCodec {
 
     private KeyCommandCodec() {}
 
-    static boolean reads(int tag) {
+    static boolean supportsTag(int tag) {
         return SET <= tag && tag <= COMPARE_AND_DELETE;
     }
 

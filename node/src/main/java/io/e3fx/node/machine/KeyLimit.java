@@ -17,9 +17,9 @@ import java.util.Optional;
  * smallest heap. Capacities are replicated, so all members reject the same writes, and no member runs out of memory on
  * a write that another accepted (docs/administration.md).
  *
- * @param smallest the member that determines the limit; empty until a member has published its capacity
+ * @param smallestMember the member that determines the limit; empty until a member has published its capacity
  */
-record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
+record KeyLimit(long bytes, Optional<ClusterMember> smallestMember) {
     /**
      * The size limit that applies until a member has published its capacity. It fits in the smallest supported heap.
      */
@@ -32,10 +32,10 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     private static final long MAX_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {
-        Optional<ClusterMember> smallest = membership.byId().values().stream()
+        Optional<ClusterMember> smallestMember = membership.byId().values().stream()
                 .filter(member -> member.capacityBytes() > 0)
                 .min((one, other) -> Long.compare(one.capacityBytes(), other.capacityBytes()));
-        return new KeyLimit(smallest.map(ClusterMember::capacityBytes).orElse(DEFAULT_BYTES), smallest);
+        return new KeyLimit(smallestMember.map(ClusterMember::capacityBytes).orElse(DEFAULT_BYTES), smallestMember);
     }
 
     /** Returns the size limit of the event history. The newest event is retained regardless of its size. */
@@ -48,7 +48,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
      *
      * @param otherBytes the size of the v3 store and the v2 users and roles
      */
-    KeyChange checked(V2Store before, long otherBytes, KeyChange change) {
+    KeyChange enforce(V2Store before, long otherBytes, KeyChange change) {
         return change instanceof KeyChange.Done(V2Store after, var _)
                         && exceedsLimit(before.bytes(), after.bytes(), otherBytes)
                 ? new KeyChange.Rejected(new StoreError(
@@ -57,7 +57,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     }
 
     /** Rejects a change that would grow the users and roles beyond the limit. */
-    Auth.Transition checked(Auth before, long otherBytes, Auth.Transition transition) {
+    Auth.Transition enforce(Auth before, long otherBytes, Auth.Transition transition) {
         long after = transition.next().bytes();
         if (!exceedsLimit(before.bytes(), after, otherBytes)) {
             return transition;
@@ -71,7 +71,8 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     }
 
     private String noSpaceMessage(String what, long wantedBytes) {
-        String memberSuffix = smallest.map(member -> "member " + name(member)).orElse("a member");
+        String memberSuffix =
+                smallestMember.map(member -> "member " + name(member)).orElse("a member");
         return "etcdserver: no space: " + what + " would use " + wantedBytes + " bytes, but the heap of " + memberSuffix
                 + " limits them to " + bytes
                 + ": delete keys, or give the members more heap (e3fx up --memory, or -Xmx)";

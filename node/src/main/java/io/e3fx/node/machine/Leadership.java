@@ -19,15 +19,15 @@ public record Leadership(Role role, Optional<MemberId> leader, Instant since, lo
         FOLLOWER("StateFollower"),
         CANDIDATE("StateCandidate");
 
-        private final String word;
+        private final String text;
 
-        Role(String word) {
-            this.word = word;
+        Role(String text) {
+            this.text = text;
         }
 
         /** Returns etcd's name for this role. */
-        public String word() {
-            return word;
+        public String text() {
+            return text;
         }
     }
 }

@@ -17,5 +17,5 @@ public interface LeaseTimes {
     CompletableFuture<Optional<Duration>> renew(long lease);
 
     /** Returns the remaining TTL, or empty if the lease does not exist. */
-    CompletableFuture<Optional<Duration>> remaining(long lease);
+    CompletableFuture<Optional<Duration>> remainingTtl(long lease);
 }

@@ -25,9 +25,9 @@ final class MembershipCodec {
             out.text(member.name());
             out.urls(member.peerUrls());
             out.urls(member.clientUrls());
-            out.flag(member.data().isPresent());
-            if (member.data().isPresent()) {
-                out.number(member.data().get().value());
+            out.flag(member.dataId().isPresent());
+            if (member.dataId().isPresent()) {
+                out.number(member.dataId().get().value());
             }
             out.number(member.capacityBytes());
         }
@@ -50,7 +50,7 @@ final class MembershipCodec {
                             in.text(),
                             in.urls(),
                             in.urls(),
-                            readData(in),
+                            readDataId(in),
                             in.number(),
                             ClusterMember.Suffrage.VOTER));
         }
@@ -83,7 +83,7 @@ final class MembershipCodec {
         return new Membership(membership.clusterId(), members, membership.removed());
     }
 
-    private static Optional<DataId> readData(Decoder in) throws IOException {
+    private static Optional<DataId> readDataId(Decoder in) throws IOException {
         return in.flag() ? Optional.of(new DataId(in.number())) : Optional.empty();
     }
 }

@@ -38,7 +38,7 @@ public record State(
         V3Store v3,
         AuthStore v3Auth) {
     /** The number of compacted changes that each batch frees. Freeing this many takes a few milliseconds. */
-    private static final int SWEPT_CHANGES = 1000;
+    private static final int SWEEP_STEP_CHANGES = 1000;
 
     /** The v2 keyspace, users and roles, and write counters. */
     public record V2(V2Store store, Auth auth, WriteCounts counts) {
@@ -85,7 +85,8 @@ public record State(
                 membership,
                 Optional.empty(),
                 TreePMap.empty(),
-                empty.withIndexesConsumed(initialMembers, WriteCounts.NONE.done(Action.CREATE, initialMembers)),
+                empty.withIndexesConsumed(
+                        initialMembers, WriteCounts.NONE.plusSucceeded(Action.CREATE, initialMembers)),
                 V3Store.EMPTY,
                 AuthStore.EMPTY);
     }
@@ -132,7 +133,8 @@ public record State(
         }
         Mark mark = new Mark(batch.origin().incarnation(), batch.sequence());
         TreePMap<MemberId, Mark> nextMarks = marks.plus(member, mark);
-        State state = new State(format, membership, clusterVersion, nextMarks, v2, v3.swept(SWEPT_CHANGES), v3Auth);
+        State state =
+                new State(format, membership, clusterVersion, nextMarks, v2, v3.swept(SWEEP_STEP_CHANGES), v3Auth);
         List<Object> outcomes = new ArrayList<>(batch.commands().size());
         List<KeyChange.Applied> applied = new ArrayList<>(batch.commands().size());
         for (Command<?> command : batch.commands()) {
@@ -146,7 +148,7 @@ public record State(
 
     @SuppressWarnings("unchecked") // Each case returns its command's result type.
     public <R> Transition<R> apply(Command<R> command) {
-        State state = command.needsFormatThree() ? raised(DataFormat.THREE) : this;
+        State state = command.needsFormatThree() ? withFormatAtLeast(DataFormat.THREE) : this;
         return (Transition<R>) state.transition(command);
     }
 
@@ -154,7 +156,7 @@ public record State(
         Instant now = command.acceptedAt();
         return switch (command) {
             case Command.V2Write(var change, var _) ->
-                key(change.action(), v2.store().apply(change, now));
+                applyKeyChange(change.action(), v2.store().apply(change, now));
             case Command.V3Operation<?>(var request, var caller, var _) -> {
                 V3Store.Transition<?> done = apply(request, caller);
                 yield new Transition<>(with(done.next(), v3Auth), done.outcome(), List.of());
@@ -168,35 +170,37 @@ public record State(
             }
             case Command.Expire _ -> {
                 V2Store.Expired expired = v2.store().expire(now);
-                WriteCounts next =
-                        v2.counts().done(Action.EXPIRE, expired.applied().size());
+                WriteCounts next = v2.counts()
+                        .plusSucceeded(Action.EXPIRE, expired.applied().size());
                 yield new Transition<>(with(expired.next(), next), new Command.NoResult(), expired.applied());
             }
             case Command.Barrier _ -> new Transition<>(this, new Command.NoResult(), List.of());
             case Command.Publish(var member, var name, var clientUrls, var data, long capacityBytes, var _) ->
-                members(membership.publish(member, name, clientUrls, data, capacityBytes), Action.SET);
+                applyMembershipChange(membership.publish(member, name, clientUrls, data, capacityBytes), Action.SET);
             case Command.AddMember(var member, var peerUrls, var _) ->
-                members(membership.add(member, peerUrls), Action.CREATE);
+                applyMembershipChange(membership.add(member, peerUrls), Action.CREATE);
             case Command.AddLearner(var member, var peerUrls, int maxLearners, var _) ->
-                members(membership.addLearner(member, peerUrls, maxLearners), Action.CREATE);
-            case Command.PromoteMember(var member, var _) -> members(membership.promote(member), Action.UPDATE);
+                applyMembershipChange(membership.addLearner(member, peerUrls, maxLearners), Action.CREATE);
+            case Command.PromoteMember(var member, var _) ->
+                applyMembershipChange(membership.promote(member), Action.UPDATE);
             case Command.MoveMember(var member, var peerUrls, var _) ->
-                members(membership.move(member, peerUrls), Action.UPDATE);
+                applyMembershipChange(membership.updatePeerUrls(member, peerUrls), Action.UPDATE);
             case Command.RemoveMember(var member, var _) ->
                 // Count two writes, because etcd deletes the member's key and creates a removal marker.
-                members(membership.remove(member), Action.DELETE, Action.CREATE);
-            case Command.AdmitMember(var member, var data, var _) -> members(membership.admit(member, data));
-            case Command.ChangeAuth(var change, var _) -> auth(change);
+                applyMembershipChange(membership.remove(member), Action.DELETE, Action.CREATE);
+            case Command.AdmitMember(var member, var data, var _) ->
+                applyMembershipChange(membership.admit(member, data));
+            case Command.ChangeAuth(var change, var _) -> applyAuthChange(change);
             case Command.DecideClusterVersion _
             when clusterVersion.isPresent() -> new Transition<>(this, new Command.NoResult(), List.of());
-            case Command.DecideClusterVersion(var version, var _) -> decided(version);
+            case Command.DecideClusterVersion(var version, var _) -> applyClusterVersion(version);
             case Command.RaiseFormat(var wanted, var _) ->
-                new Transition<>(raised(wanted), new Command.NoResult(), List.of());
+                new Transition<>(withFormatAtLeast(wanted), new Command.NoResult(), List.of());
         };
     }
 
-    private State raised(DataFormat wanted) {
-        return new State(format.orLater(wanted), membership, clusterVersion, marks, v2, v3, v3Auth);
+    private State withFormatAtLeast(DataFormat wanted) {
+        return new State(format.max(wanted), membership, clusterVersion, marks, v2, v3, v3Auth);
     }
 
     /** Applies a request if the caller's current permissions allow it. */
@@ -206,16 +210,18 @@ public record State(
                 .orElseGet(() -> V3Limit.of(this).apply(v3, request));
     }
 
-    private Transition<KeyOutcome> key(Action action, KeyChange change) {
+    private Transition<KeyOutcome> applyKeyChange(Action action, KeyChange change) {
         WriteCounts counts = v2.counts();
         long otherBytes = v2.auth().bytes() + v3.bytes();
-        return switch (KeyLimit.of(membership).checked(v2.store(), otherBytes, change)) {
+        return switch (KeyLimit.of(membership).enforce(v2.store(), otherBytes, change)) {
             case KeyChange.Done(V2Store next, KeyChange.Applied applied) ->
                 new Transition<>(
-                        with(next, counts.done(action)), new KeyOutcome.Done(applied.event()), List.of(applied));
+                        with(next, counts.plusSucceeded(action)),
+                        new KeyOutcome.Done(applied.event()),
+                        List.of(applied));
             case KeyChange.Rejected(var error) ->
                 new Transition<>(
-                        with(v2.store(), counts.rejected(action, error.code())),
+                        with(v2.store(), counts.plusRejected(action, error.code())),
                         new KeyOutcome.Rejected(error),
                         List.of());
         };
@@ -225,10 +231,10 @@ public record State(
      * Applies a v2 auth change. Advances the v2 index once for each write that etcd would make, because etcd stores
      * users and roles as v2 keys.
      */
-    private Transition<AuthOutcome> auth(V2AuthChange change) {
+    private Transition<AuthOutcome> applyAuthChange(V2AuthChange change) {
         Auth.Transition transition = KeyLimit.of(membership)
-                .checked(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
-        WriteCounts counts = v2.counts().changed(change, transition);
+                .enforce(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
+        WriteCounts counts = v2.counts().plusAuthChange(change, transition);
         V2 next = new V2(v2.store(), transition.next(), counts).withIndexesConsumed(transition.indexesTaken(), counts);
         return new Transition<>(with(next), transition.outcome(), List.of());
     }
@@ -237,14 +243,14 @@ public record State(
      * Applies a membership change. Advances the v2 index once for each of {@code writes}, because etcd stores its
      * members as v2 keys.
      */
-    private Transition<Optional<Membership.Problem>> members(Membership.Change change, Action... writes) {
+    private Transition<Optional<Membership.Problem>> applyMembershipChange(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {
                 // Forget the last batch of each removed member. Its batches are ignored, so they need no deduplication.
                 TreePMap<MemberId, Mark> left = marks.minusAll(next.removed());
                 WriteCounts counts = v2.counts();
                 for (Action write : writes) {
-                    counts = counts.done(write);
+                    counts = counts.plusSucceeded(write);
                 }
                 V2 taken = v2.withIndexesConsumed(writes.length, counts);
                 yield new Transition<>(
@@ -254,8 +260,8 @@ public record State(
         };
     }
 
-    private Transition<Command.NoResult> decided(String version) {
-        V2 taken = v2.withIndexesConsumed(1, v2.counts().done(Action.SET));
+    private Transition<Command.NoResult> applyClusterVersion(String version) {
+        V2 taken = v2.withIndexesConsumed(1, v2.counts().plusSucceeded(Action.SET));
         State next = new State(format, membership, Optional.of(version), marks, taken, v3, v3Auth);
         return new Transition<>(next, new Command.NoResult(), List.of());
     }

@@ -43,7 +43,7 @@ final class V2StoreCodec {
     static V2Store read(Decoder in, Heap heap) throws IOException {
         long etcdIndex = in.number();
         long bytes = in.number();
-        heap.checkFor(bytes);
+        heap.checkKeysFit(bytes);
         Directory root = readTree(in);
         long oldestIndex = in.number();
         List<V2Event> events = new ArrayList<>();

@@ -24,7 +24,7 @@ record V3Limit(long bytes, long member) {
         long v2Bytes = state.v2().store().bytes() + state.v2().auth().bytes();
         V3Limit limit = new V3Limit(
                 all.bytes() - Math.max(v2Bytes, all.bytes() / V2_RESERVE_DIVISOR),
-                all.smallest().map(ClusterMember::id).map(MemberId::value).orElse(0L));
+                all.smallestMember().map(ClusterMember::id).map(MemberId::value).orElse(0L));
         for (Map.Entry<Long, Long> quota : state.v3().spaceQuota().quotas().entrySet()) {
             boolean isPresent =
                     state.membership().member(new MemberId(quota.getKey())).isPresent();
@@ -39,6 +39,8 @@ record V3Limit(long bytes, long member) {
     <R extends V3Response> V3Store.Transition<R> apply(V3Store store, V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         long after = transition.next().bytes();
-        return request.needsSpace() && after > store.bytes() && after > bytes ? store.full(member) : transition;
+        return request.needsSpace() && after > store.bytes() && after > bytes
+                ? store.rejectWithNoSpace(member)
+                : transition;
     }
 }

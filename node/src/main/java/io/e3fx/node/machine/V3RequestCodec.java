@@ -100,7 +100,7 @@ final class V3RequestCodec {
                 out.number(runs.size());
                 for (V3Leases.Run run : runs) {
                     out.signed(run.lease());
-                    out.number(run.start());
+                    out.number(run.startSequence());
                 }
             }
             case V3Request.LeaseCheckpoint(var checkpoints) -> {
@@ -134,7 +134,7 @@ final class V3RequestCodec {
         out.number(checkpoints.size());
         for (V3Leases.Checkpoint checkpoint : checkpoints) {
             out.signed(checkpoint.run().lease());
-            out.number(checkpoint.run().start());
+            out.number(checkpoint.run().startSequence());
             out.number(checkpoint.remainingSeconds());
         }
     }

@@ -93,13 +93,13 @@ final class V3StoreCodec {
     }
 
     private static void write(Encoder out, V3Leases leases, DataFormat format) throws IOException {
-        out.number(leases.starts());
-        out.number(leases.restart());
+        out.number(leases.lastSequence());
+        out.number(leases.restartSequence());
         out.number(leases.byId().size());
         for (V3Lease lease : leases.byId().values()) {
             out.signed(lease.id());
             out.signed(lease.ttlSeconds());
-            out.number(lease.grant());
+            out.number(lease.grantSequence());
             if (hasCheckpoints(format)) {
                 out.number(lease.checkpointSeconds());
             }
@@ -111,8 +111,8 @@ final class V3StoreCodec {
     }
 
     private static V3Leases readLeases(Decoder in, DataFormat format) throws IOException {
-        long starts = in.number();
-        long restart = in.number();
+        long lastSequence = in.number();
+        long restartSequence = in.number();
         TreePMap<Long, V3Lease> byId = TreePMap.empty();
         int count = in.count();
         for (int i = 0; i < count; i++) {
@@ -122,7 +122,7 @@ final class V3StoreCodec {
             long checkpointSeconds = hasCheckpoints(format) ? in.number() : 0;
             byId = byId.plus(id, new V3Lease(id, ttlSeconds, grant, checkpointSeconds, TreePSet.empty()));
         }
-        return new V3Leases(byId, starts, restart);
+        return new V3Leases(byId, lastSequence, restartSequence);
     }
 
     private static List<KeyValue> readVersions(Decoder in) throws IOException {

@@ -39,17 +39,17 @@ public final class WriteCounts {
         return tallies.getOrDefault(action, ZERO).failed();
     }
 
-    WriteCounts done(Action action) {
-        return done(action, 1);
+    WriteCounts plusSucceeded(Action action) {
+        return plusSucceeded(action, 1);
     }
 
-    WriteCounts done(Action action, long times) {
+    WriteCounts plusSucceeded(Action action, long times) {
         return times == 0 ? this : with(action, succeeded(action) + times, failed(action));
     }
 
-    WriteCounts rejected(Action action, V2ErrorCode code) {
-        if (countsAsDone(action, code)) {
-            return done(action);
+    WriteCounts plusRejected(Action action, V2ErrorCode code) {
+        if (countsAsSuccess(action, code)) {
+            return plusSucceeded(action);
         }
         WriteCounts next = with(action, succeeded(action), failed(action) + 1);
         boolean alsoAsSet = action == Action.CREATE && code == V2ErrorCode.NOT_A_DIRECTORY;
@@ -60,10 +60,10 @@ public final class WriteCounts {
      * Counts an auth change as the key writes that etcd would make, since etcd stores auth data as keys. These are one
      * create for each internal key that must exist first, and one write for the change itself.
      */
-    WriteCounts changed(V2AuthChange change, Auth.Transition transition) {
+    WriteCounts plusAuthChange(V2AuthChange change, Auth.Transition transition) {
         int writes = transition.indexesTaken();
         if (writes == 0 || transition.outcome() instanceof AuthOutcome.Rejected) {
-            return done(Action.CREATE, writes);
+            return plusSucceeded(Action.CREATE, writes);
         }
         Action last = switch (change) {
             case V2AuthChange.PutUser _ when transition.outcome() instanceof AuthOutcome.UserUpdated -> Action.UPDATE;
@@ -72,10 +72,10 @@ public final class WriteCounts {
                 Action.UPDATE;
             case V2AuthChange.DeleteUser _, V2AuthChange.DeleteRole _ -> Action.DELETE;
         };
-        return done(Action.CREATE, writes - 1).done(last);
+        return plusSucceeded(Action.CREATE, writes - 1).plusSucceeded(last);
     }
 
-    private static boolean countsAsDone(Action action, V2ErrorCode code) {
+    private static boolean countsAsSuccess(Action action, V2ErrorCode code) {
         return switch (action) {
             case UPDATE -> code == V2ErrorCode.ROOT_IS_READ_ONLY || code == V2ErrorCode.NOT_A_FILE;
             case COMPARE_AND_SWAP, DELETE -> code == V2ErrorCode.ROOT_IS_READ_ONLY;

@@ -21,10 +21,10 @@ final class PeerConnection implements AutoCloseable {
      */
     private static final int MAX_NON_BLOCKING_BYTES = 1 << 16;
 
-    private static final int HEADER = Byte.BYTES + Long.BYTES;
+    private static final int HEADER_BYTES = Byte.BYTES + Long.BYTES;
 
     /** Messages up to this size are sent in a single write. */
-    private static final int SMALL = 1 << 14;
+    private static final int SMALL_MESSAGE_BYTES = 1 << 14;
 
     private final Closeable connection;
     private final DataInputStream in;
@@ -40,7 +40,7 @@ final class PeerConnection implements AutoCloseable {
     private int unacknowledgedBytes;
 
     @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
-    record Message(byte kind, long call, byte[] content) {}
+    record Message(byte kind, long callId, byte[] content) {}
 
     /** The other side sent a message above this member's limit. */
     static final class TooLongException extends IOException {
@@ -71,7 +71,7 @@ final class PeerConnection implements AutoCloseable {
      * @throws IOException if the connection is closed or the frame is invalid
      */
     Message read() throws IOException {
-        int length = in.readInt() - HEADER;
+        int length = in.readInt() - HEADER_BYTES;
         if (length > maxBytes) {
             throw new TooLongException(length);
         }
@@ -79,13 +79,13 @@ final class PeerConnection implements AutoCloseable {
             throw new IOException("invalid message length: " + length);
         }
         byte kind = in.readByte();
-        long call = in.readLong();
+        long callId = in.readLong();
         byte[] content = new byte[length];
         in.readFully(content);
         synchronized (queue) {
             unacknowledgedBytes = 0;
         }
-        return new Message(kind, call, content);
+        return new Message(kind, callId, content);
     }
 
     /** Sends a message after all earlier ones. Connection failures are reported by {@link #read}. */
@@ -113,7 +113,7 @@ final class PeerConnection implements AutoCloseable {
                         isWriting = false;
                         return;
                     }
-                    int bytes = HEADER + queue.getFirst().content().length;
+                    int bytes = HEADER_BYTES + queue.getFirst().content().length;
                     if (!mayBlock && unacknowledgedBytes + bytes > MAX_NON_BLOCKING_BYTES) {
                         break;
                     }
@@ -131,11 +131,11 @@ final class PeerConnection implements AutoCloseable {
 
     private void write(Message message) throws IOException {
         byte[] content = message.content();
-        boolean isSmall = content.length <= SMALL;
-        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + HEADER + (isSmall ? content.length : 0))
-                .putInt(HEADER + content.length)
+        boolean isSmall = content.length <= SMALL_MESSAGE_BYTES;
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + HEADER_BYTES + (isSmall ? content.length : 0))
+                .putInt(HEADER_BYTES + content.length)
                 .put(message.kind())
-                .putLong(message.call());
+                .putLong(message.callId());
         if (isSmall) {
             out.write(bytes.put(content).array());
         } else {

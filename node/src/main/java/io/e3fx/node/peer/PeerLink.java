@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; calls never block.
  */
 public final class PeerLink implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final String name;
     private final Dialer dialer;
@@ -30,11 +30,11 @@ public final class PeerLink implements AutoCloseable {
     private final Timeouts timeouts = new Timeouts();
 
     // The following fields are guarded by this.
-    private final Map<Long, CompletableFuture<byte[]>> open = new HashMap<>();
+    private final Map<Long, CompletableFuture<byte[]>> pendingCalls = new HashMap<>();
     private final Queue<PeerConnection.Message> waiting = new ArrayDeque<>();
     private State state = State.CONNECTING;
     private String failureMessage = "";
-    private long lastCall;
+    private long lastCallId;
     private @Nullable Connection connection;
 
     private enum State {
@@ -94,9 +94,9 @@ public final class PeerLink implements AutoCloseable {
      */
     public CompletableFuture<byte[]> call(int kind, byte[] content, Duration timeout) {
         CompletableFuture<byte[]> response = new CompletableFuture<>();
-        long call = begin((byte) kind, content, response);
-        var _ = response.whenComplete((_, _) -> forget(call));
-        return timeouts.limit(response, timeout);
+        long callId = begin((byte) kind, content, response);
+        var _ = response.whenComplete((_, _) -> forget(callId));
+        return timeouts.orTimeout(response, timeout);
     }
 
     private long begin(byte kind, byte[] content, CompletableFuture<byte[]> response) {
@@ -104,14 +104,14 @@ public final class PeerLink implements AutoCloseable {
         Connection current;
         String reasonText;
         synchronized (this) {
-            message = new PeerConnection.Message(kind, ++lastCall, content);
+            message = new PeerConnection.Message(kind, ++lastCallId, content);
             current = connection;
             reasonText = failureMessage;
             if (state != State.FAILING && state != State.CLOSED) {
-                open.put(message.call(), response);
+                pendingCalls.put(message.callId(), response);
                 if (current == null) {
                     waiting.add(message);
-                    return message.call();
+                    return message.callId();
                 }
             }
         }
@@ -120,11 +120,11 @@ public final class PeerLink implements AutoCloseable {
         } else {
             current.send(message);
         }
-        return message.call();
+        return message.callId();
     }
 
-    private synchronized void forget(long call) {
-        open.remove(call);
+    private synchronized void forget(long callId) {
+        pendingCalls.remove(callId);
     }
 
     /** Returns false if calls would currently fail immediately. */
@@ -144,14 +144,14 @@ public final class PeerLink implements AutoCloseable {
             } catch (IOException e) {
                 // Reconnect at once only if the peer has responded on this connection. Otherwise it counts as
                 // unreachable.
-                lost(e, hasResponded);
+                onConnectionLost(e, hasResponded);
             }
         }
     }
 
     /** Waits until the next connection attempt is due. Returns false if the link is closed. */
     private synchronized boolean awaitNextAttempt() {
-        long end = System.nanoTime() + PAUSE.toNanos();
+        long end = System.nanoTime() + RETRY_DELAY.toNanos();
         while (state == State.FAILING && end - System.nanoTime() > 0) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, end - System.nanoTime()));
@@ -179,7 +179,7 @@ public final class PeerLink implements AutoCloseable {
     private void onResponse(PeerConnection.Message message) {
         CompletableFuture<byte[]> response;
         synchronized (this) {
-            response = open.remove(message.call());
+            response = pendingCalls.remove(message.callId());
         }
         if (response == null) {
             return; // The call has timed out.
@@ -192,7 +192,7 @@ public final class PeerLink implements AutoCloseable {
         }
     }
 
-    private void lost(IOException cause, boolean retryImmediately) {
+    private void onConnectionLost(IOException cause, boolean retryImmediately) {
         PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
@@ -213,8 +213,8 @@ public final class PeerLink implements AutoCloseable {
     private List<CompletableFuture<byte[]>> takeCalls() {
         connection = null;
         waiting.clear();
-        List<CompletableFuture<byte[]>> calls = List.copyOf(open.values());
-        open.clear();
+        List<CompletableFuture<byte[]>> calls = List.copyOf(pendingCalls.values());
+        pendingCalls.clear();
         return calls;
     }
 

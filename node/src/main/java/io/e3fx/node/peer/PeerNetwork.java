@@ -55,8 +55,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** Updates the URLs of the current members. Existing connections to old URLs stay open. */
-    public void follow(Membership now) {
-        now.members().forEach(member -> urls.put(member.id(), member.peerUrls()));
+    public void updateUrls(Membership membership) {
+        membership.members().forEach(member -> urls.put(member.id(), member.peerUrls()));
     }
 
     /**
@@ -72,7 +72,7 @@ public final class PeerNetwork implements AutoCloseable {
         PeerLink link = PeerLink.open(
                 member.text(),
                 () -> dial(member),
-                () -> faults.flatMap(one -> one.on(Optional.of(member), Direction.OUT)));
+                () -> faults.flatMap(one -> one.effectOn(Optional.of(member), Direction.OUT)));
         links.computeIfAbsent(member, _ -> ConcurrentHashMap.newKeySet()).add(link);
         if (isClosed) {
             link.close();

@@ -39,12 +39,12 @@ public final class PeerServer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final AtomicBoolean hasReportedTooLong = new AtomicBoolean();
-    private final List<InetSocketAddress> listen;
+    private final List<InetSocketAddress> listenAddresses;
     private final PeerSockets sockets;
     private final Optional<Faults> faults;
     private final Service service;
-    private final List<ServerSocketChannel> listening = new ArrayList<>();
-    private final List<Thread> accepting = new ArrayList<>();
+    private final List<ServerSocketChannel> serverChannels = new ArrayList<>();
+    private final List<Thread> acceptorThreads = new ArrayList<>();
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
 
     /** Handles calls. The calls of a connection are passed in order, on that connection's thread. */
@@ -67,12 +67,12 @@ public final class PeerServer implements AutoCloseable {
      * @param maxBytes the maximum message size
      */
     public PeerServer(
-            List<InetSocketAddress> listen,
+            List<InetSocketAddress> listenAddresses,
             Optional<PeerTls> tls,
             Optional<Faults> faults,
             int maxBytes,
             Service service) {
-        this.listen = List.copyOf(listen);
+        this.listenAddresses = List.copyOf(listenAddresses);
         this.sockets = new PeerSockets(tls, maxBytes);
         this.faults = faults;
         this.service = service;
@@ -80,7 +80,7 @@ public final class PeerServer implements AutoCloseable {
 
     /** {@return the first listen address} */
     public InetSocketAddress address() {
-        return listen.getFirst();
+        return listenAddresses.getFirst();
     }
 
     /**
@@ -89,9 +89,9 @@ public final class PeerServer implements AutoCloseable {
      * @throws IOException if an address cannot be bound
      */
     public void start() throws IOException {
-        for (InetSocketAddress address : listen) {
+        for (InetSocketAddress address : listenAddresses) {
             ServerSocketChannel channel = ServerSocketChannel.open();
-            listening.add(channel);
+            serverChannels.add(channel);
             try {
                 channel.bind(address);
             } catch (IOException e) {
@@ -101,8 +101,8 @@ public final class PeerServer implements AutoCloseable {
                         e);
             }
         }
-        for (ServerSocketChannel channel : listening) {
-            accepting.add(Thread.ofPlatform().daemon().name("peer-port").start(() -> accept(channel)));
+        for (ServerSocketChannel channel : serverChannels) {
+            acceptorThreads.add(Thread.ofPlatform().daemon().name("peer-port").start(() -> accept(channel)));
         }
     }
 
@@ -150,7 +150,7 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private FaultyChannel incomingChannel(Optional<MemberId> caller, PeerConnection wire) {
-        return new FaultyChannel(() -> faults.flatMap(one -> one.on(caller, Direction.IN)), wire);
+        return new FaultyChannel(() -> faults.flatMap(one -> one.effectOn(caller, Direction.IN)), wire);
     }
 
     private void reply(PeerConnection wire, PeerConnection.Message message) {
@@ -162,11 +162,11 @@ public final class PeerServer implements AutoCloseable {
         }
         var _ = reply.whenComplete((content, failure) -> wire.send(
                 failure == null
-                        ? new PeerConnection.Message(DONE, message.call(), content)
-                        : errorResponse(message.call(), failure)));
+                        ? new PeerConnection.Message(DONE, message.callId(), content)
+                        : errorResponse(message.callId(), failure)));
     }
 
-    private static PeerConnection.Message errorResponse(long call, Throwable failure) {
+    private static PeerConnection.Message errorResponse(long callId, Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
@@ -174,7 +174,9 @@ public final class PeerServer implements AutoCloseable {
         PeerException error =
                 cause instanceof PeerException known ? known : new PeerException(Reason.FAILED, cause.toString());
         return new PeerConnection.Message(
-                error.reason().code(), call, String.valueOf(error.getMessage()).getBytes(StandardCharsets.UTF_8));
+                error.reason().code(),
+                callId,
+                String.valueOf(error.getMessage()).getBytes(StandardCharsets.UTF_8));
     }
 
     private void disconnect(SocketChannel connection) {
@@ -189,7 +191,7 @@ public final class PeerServer implements AutoCloseable {
     /** Closes all connections, and returns once the ports are released. */
     @Override
     public void close() {
-        for (ServerSocketChannel channel : listening) {
+        for (ServerSocketChannel channel : serverChannels) {
             try {
                 channel.close();
             } catch (IOException e) {
@@ -198,7 +200,7 @@ public final class PeerServer implements AutoCloseable {
         }
         connections.forEach(this::disconnect);
         // The OS releases a port only when no thread is blocked in accept().
-        for (Thread thread : accepting) {
+        for (Thread thread : acceptorThreads) {
             try {
                 thread.join();
             } catch (InterruptedException e) {

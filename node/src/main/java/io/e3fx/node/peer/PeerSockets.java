@@ -80,7 +80,7 @@ final class PeerSockets {
             prepare(plain);
             plain.connect(address, (int) TIMEOUT.toMillis());
             plain.setSoTimeout((int) TIMEOUT.toMillis());
-            Socket socket = tls.isPresent() ? connecting(tls.get(), plain, url) : plain;
+            Socket socket = tls.isPresent() ? clientTlsSocket(tls.get(), plain, url) : plain;
             socket.getOutputStream()
                     .write(ByteBuffer.allocate(2 * Long.BYTES)
                             .putLong(GREETING)
@@ -104,7 +104,7 @@ final class PeerSockets {
         Socket plain = channel.socket();
         prepare(plain);
         plain.setSoTimeout((int) TIMEOUT.toMillis());
-        Socket socket = tls.isPresent() ? serving(tls.get(), plain) : plain;
+        Socket socket = tls.isPresent() ? serverTlsSocket(tls.get(), plain) : plain;
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] greeting = ByteBuffer.allocate(Long.BYTES).putLong(GREETING).array();
         try {
@@ -132,8 +132,8 @@ final class PeerSockets {
         }
     }
 
-    private SSLSocket connecting(PeerTls peerTls, Socket plain, MemberUrl url) throws IOException {
-        SSLSocket socket = secured(peerTls, plain, url.host(), url.port());
+    private SSLSocket clientTlsSocket(PeerTls peerTls, Socket plain, MemberUrl url) throws IOException {
+        SSLSocket socket = wrapInTls(peerTls, plain, url.host(), url.port());
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -141,15 +141,15 @@ final class PeerSockets {
         return socket;
     }
 
-    private SSLSocket serving(PeerTls peerTls, Socket plain) throws IOException {
-        SSLSocket socket = secured(peerTls, plain, null, plain.getPort());
+    private SSLSocket serverTlsSocket(PeerTls peerTls, Socket plain) throws IOException {
+        SSLSocket socket = wrapInTls(peerTls, plain, null, plain.getPort());
         socket.setUseClientMode(false);
         socket.setNeedClientAuth(peerTls.requiresCertificates());
         socket.startHandshake();
         return socket;
     }
 
-    private SSLSocket secured(PeerTls peerTls, Socket plain, @Nullable String host, int port) throws IOException {
+    private SSLSocket wrapInTls(PeerTls peerTls, Socket plain, @Nullable String host, int port) throws IOException {
         SSLSocket socket = (SSLSocket) context(peerTls).getSocketFactory().createSocket(plain, host, port, true);
         socket.setEnabledProtocols(peerTls.protocols().toArray(String[]::new));
         socket.setEnabledCipherSuites(peerTls.cipherSuites().toArray(String[]::new));
@@ -169,8 +169,8 @@ final class PeerSockets {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    new KeyManager[] {credentials.keys()},
-                    new TrustManager[] {credentials.trust()},
+                    new KeyManager[] {credentials.keyManager()},
+                    new TrustManager[] {credentials.trustManager()},
                     new SecureRandom());
             current = new Version(credentials, context);
             return context;

@@ -34,7 +34,7 @@ public final class Timeouts {
     }
 
     /** Fails {@code future} with a {@link TimeoutException} unless it completes in time. Returns the same future. */
-    public <T> CompletableFuture<T> limit(CompletableFuture<T> future, Duration timeout) {
+    public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration timeout) {
         ifIncomplete(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
         return future;
     }

@@ -47,13 +47,13 @@ public final class ForceNewCluster {
      * A marker file that exists during the rewrite, so that the next start finishes an interrupted rewrite even without
      * the flag.
      */
-    private final Path pending;
+    private final Path pendingFile;
 
     /**
      * A marker file that is created by a start with {@code --force-new-cluster} and deleted by the next start without
      * the flag. It prevents a flag left on the command line from removing members again.
      */
-    private final Path done;
+    private final Path doneFile;
 
     /** Locates the member's files. They are not changed until {@link #run} is called. */
     public ForceNewCluster(RaftSettings settings) {
@@ -63,8 +63,8 @@ public final class ForceNewCluster {
         this.group =
                 RaftConsensus.groupId(initialMembers.membership().clusterId()).getUuid();
         this.ratisFolder = settings.storage().log().resolve(group.toString()).resolve("current");
-        this.pending = settings.storage().peers().resolveSibling("force-new-cluster.pending");
-        this.done = settings.storage().peers().resolveSibling("force-new-cluster.done");
+        this.pendingFile = settings.storage().peers().resolveSibling("force-new-cluster.pending");
+        this.doneFile = settings.storage().peers().resolveSibling("force-new-cluster.done");
     }
 
     /**
@@ -76,25 +76,25 @@ public final class ForceNewCluster {
      * @throws IOException with a one-line message for the user
      */
     public boolean run(boolean isRequested) throws IOException {
-        boolean isDone = Files.exists(done);
+        boolean isDone = Files.exists(doneFile);
         boolean hasRun = Files.exists(ratisFolder.resolve("raft-meta"));
-        boolean rewrites = Files.exists(pending) || (isRequested && !isDone && hasRun);
+        boolean rewrites = Files.exists(pendingFile) || (isRequested && !isDone && hasRun);
         if (rewrites) {
             try (AppliedIndexFile appliedIndex = AppliedIndexFile.of(settings)) {
                 rewrite(appliedIndex);
             }
         }
         if (!isRequested) {
-            Files.deleteIfExists(done);
+            Files.deleteIfExists(doneFile);
         } else if (isDone) {
             log.warn("--force-new-cluster is ignored because the previous start also used it; to apply it"
                     + " again, start once without it");
         } else {
-            write(done, new byte[0]);
+            write(doneFile, new byte[0]);
         }
         if (rewrites) {
-            Files.delete(pending);
-            AtomicFile.sync(pending.resolveSibling("."));
+            Files.delete(pendingFile);
+            AtomicFile.sync(pendingFile.resolveSibling("."));
         }
         return rewrites;
     }
@@ -113,7 +113,7 @@ public final class ForceNewCluster {
                         + " was removed or never received the data; use the data directory of another member"));
         Applied singleMember = new Applied(withoutOthers(last.state()), last.raftIndex() + 1, last.raftTerm());
 
-        write(pending, new byte[0]);
+        write(pendingFile, new byte[0]);
         appliedIndex.reset();
         var _ = snapshots.write(singleMember);
         // Run the recovery again to delete the log, which now ends before the snapshot.

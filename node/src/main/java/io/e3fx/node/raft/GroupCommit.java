@@ -257,13 +257,13 @@ final class GroupCommit implements AutoCloseable {
      */
     private boolean attempt(InFlightBatch current, byte[] bytes, long deadline) throws InterruptedException {
         // Allow an extra second per 4 MiB: resending a large batch would only delay the first copy.
-        Duration timeout = limits.attempt().plusSeconds(bytes.length >> 22);
+        Duration timeout = limits.attemptTimeout().plusSeconds(bytes.length >> 22);
         boolean maybeAccepted = true;
         try {
             CompletableFuture.anyOf(current.completion, sender.send(bytes))
-                    .get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
+                    .get(waitNanos(timeout, deadline), TimeUnit.NANOSECONDS);
             // The leader has applied the batch. Now wait until this member has applied it too.
-            current.completion.get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
+            current.completion.get(waitNanos(timeout, deadline), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
             return true;
@@ -274,14 +274,14 @@ final class GroupCommit implements AutoCloseable {
             log.warn("cannot submit a batch", e);
         }
         try {
-            current.completion.get(upTo(limits.retryPause(), deadline), TimeUnit.NANOSECONDS);
+            current.completion.get(waitNanos(limits.retryPause(), deadline), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
             return maybeAccepted;
         }
         return true;
     }
 
-    private long upTo(Duration timeout, long deadline) {
+    private long waitNanos(Duration timeout, long deadline) {
         return Math.min(timeout.toNanos(), deadline - nanoTime.getAsLong());
     }
 

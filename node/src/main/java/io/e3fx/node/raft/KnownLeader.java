@@ -18,11 +18,11 @@ final class KnownLeader {
     }
 
     /** Records the current leader, if it has changed. */
-    synchronized void update(Optional<MemberId> now) {
-        if (!now.equals(leader)) {
-            leader = now;
+    synchronized void update(Optional<MemberId> currentLeader) {
+        if (!currentLeader.equals(leader)) {
+            leader = currentLeader;
             since = clock.instant();
-            changes += now.isPresent() ? 1 : 0;
+            changes += currentLeader.isPresent() ? 1 : 0;
         }
     }
 
@@ -31,8 +31,8 @@ final class KnownLeader {
         return changes;
     }
 
-    synchronized Instant since(Optional<MemberId> now) {
-        update(now);
+    synchronized Instant since(Optional<MemberId> currentLeader) {
+        update(currentLeader);
         return since;
     }
 }

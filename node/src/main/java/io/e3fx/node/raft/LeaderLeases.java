@@ -14,27 +14,27 @@ import java.util.function.Supplier;
 /** Forwards lease requests to the leader, retrying until it responds or the request times out. Thread-safe. */
 final class LeaderLeases implements LeaseTimes {
     private final Supplier<Optional<MemberId>> leader;
-    private final Function<MemberId, LeaseTimes> members;
+    private final Function<MemberId, LeaseTimes> leasesByMember;
     private final Duration timeout;
-    private final Executor later;
+    private final Executor retryExecutor;
 
     /**
      * Creates a forwarder.
      *
      * @param leader supplies the known leader
-     * @param members returns a member's lease service, which fails unless that member is the leader
+     * @param leasesByMember returns a member's lease service, which fails unless that member is the leader
      * @param timeout how long to keep retrying
      * @param pause the delay between attempts
      */
     LeaderLeases(
             Supplier<Optional<MemberId>> leader,
-            Function<MemberId, LeaseTimes> members,
+            Function<MemberId, LeaseTimes> leasesByMember,
             Duration timeout,
             Duration pause) {
         this.leader = leader;
-        this.members = members;
+        this.leasesByMember = leasesByMember;
         this.timeout = timeout;
-        this.later = CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
+        this.retryExecutor = CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -43,14 +43,14 @@ final class LeaderLeases implements LeaseTimes {
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> remaining(long lease) {
-        return callLeader(times -> times.remaining(lease), System.nanoTime() + timeout.toNanos());
+    public CompletableFuture<Optional<Duration>> remainingTtl(long lease) {
+        return callLeader(times -> times.remainingTtl(lease), System.nanoTime() + timeout.toNanos());
     }
 
     private CompletableFuture<Optional<Duration>> callLeader(
             Function<LeaseTimes, CompletableFuture<Optional<Duration>>> request, long endNanos) {
         return leader.get()
-                .map(members)
+                .map(leasesByMember)
                 .map(request)
                 .orElseGet(() -> CompletableFuture.failedFuture(new NotCommittedException("there is no leader")))
                 .exceptionallyComposeAsync(
@@ -58,6 +58,6 @@ final class LeaderLeases implements LeaseTimes {
                                 ? callLeader(request, endNanos)
                                 : CompletableFuture.failedFuture(new NotCommittedException(
                                         "cannot get lease information from the leader: " + failure.getMessage())),
-                        later);
+                        retryExecutor);
     }
 }

@@ -53,7 +53,7 @@ final class LeadershipCheck {
      */
     CompletableFuture<Void> confirm(long term) {
         VoterConfiguration voters = configuration.get();
-        if (!voters.leads() || voters.raftTerm() != term) {
+        if (!voters.isReadyLeader() || voters.raftTerm() != term) {
             return CompletableFuture.failedFuture(uncertain());
         }
         Round round = new Round(voters);

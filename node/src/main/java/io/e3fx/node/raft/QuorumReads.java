@@ -36,7 +36,7 @@ final class QuorumReads implements LeadershipCheck.Peers {
     private final Duration readIndexTimeout;
     private final LeadershipCheck proof;
     private final Timeouts timeouts = new Timeouts();
-    private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
+    private final SharedCall<Applied> barriers = new SharedCall<>(this::awaitByReadIndex);
 
     /**
      * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. The map has at most one
@@ -47,7 +47,7 @@ final class QuorumReads implements LeadershipCheck.Peers {
     /**
      * The dependencies of linearizable reads.
      *
-     * @param throughLog the fallback, which completes when a no-op command has been applied
+     * @param readThroughLog the fallback, which completes when a no-op command has been applied
      */
     record Parts(
             ClusterId clusterId,
@@ -55,7 +55,7 @@ final class QuorumReads implements LeadershipCheck.Peers {
             RatisControl control,
             PeerLinks links,
             ReplicatedState machine,
-            Supplier<CompletableFuture<Applied>> throughLog) {}
+            Supplier<CompletableFuture<Applied>> readThroughLog) {}
 
     /**
      * Creates the read path.
@@ -73,18 +73,18 @@ final class QuorumReads implements LeadershipCheck.Peers {
     CompletableFuture<Applied> await() {
         return barriers.call().exceptionallyCompose(failure -> {
             log.debug("falling back to a read through the Raft log", failure);
-            return parts.throughLog().get();
+            return parts.readThroughLog().get();
         });
     }
 
-    private CompletableFuture<Applied> byLeadersIndex() {
+    private CompletableFuture<Applied> awaitByReadIndex() {
         long end = System.nanoTime() + readIndexTimeout.toNanos();
-        return timeouts.limit(leadersIndex(), readIndexTimeout)
-                .thenCompose(index ->
-                        timeouts.limit(parts.machine().appliedUpTo(index), Duration.ofNanos(end - System.nanoTime())));
+        return timeouts.orTimeout(leaderReadIndex(), readIndexTimeout)
+                .thenCompose(index -> timeouts.orTimeout(
+                        parts.machine().awaitApplied(index), Duration.ofNanos(end - System.nanoTime())));
     }
 
-    private CompletableFuture<Long> leadersIndex() {
+    private CompletableFuture<Long> leaderReadIndex() {
         Optional<MemberId> leader = parts.control().leader();
         if (leader.isEmpty()) {
             return CompletableFuture.failedFuture(new NotCommittedException("there is no leader"));
@@ -96,17 +96,17 @@ final class QuorumReads implements LeadershipCheck.Peers {
     /** Serves a read index request; see {@link PeerCallHandler.Leader#readIndex}. */
     CompletableFuture<Long> readIndex() {
         try {
-            return provedIndex();
+            return confirmedReadIndex();
         } catch (RuntimeException e) {
             // The call can throw while this member is starting or stopping.
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<Long> provedIndex() {
+    private CompletableFuture<Long> confirmedReadIndex() {
         // Read the term before checking leadership. The voters then confirm that no later term exists.
         long term = parts.control().term();
-        if (!parts.control().leads()) {
+        if (!parts.control().isReadyLeader()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));
         }
         long index = parts.control().committedIndex();
@@ -130,10 +130,13 @@ final class QuorumReads implements LeadershipCheck.Peers {
     @Override
     public boolean isFrom(MemberId voter, Term response) {
         return response.member().equals(voter)
-                && parts.known().dataOf(voter).filter(response.data()::equals).isPresent();
+                && parts.known()
+                        .dataIdOf(voter)
+                        .filter(response.dataId()::equals)
+                        .isPresent();
     }
 
     private Handshake handshake(MemberId to) {
-        return new Handshake(parts.clusterId(), self.member(), self.data(), to);
+        return new Handshake(parts.clusterId(), self.member(), self.dataId(), to);
     }
 }

@@ -85,7 +85,7 @@ final class RaftAdministration implements Administration {
 
     @Override
     public CompletableFuture<Leadership> makeLeader(MemberId member) {
-        long deadline = System.nanoTime() + parts.timing().request().toNanos();
+        long deadline = System.nanoTime() + parts.timing().requestTimeout().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();
         var _ = forwardToLeader(member).whenComplete((done, failure) -> {
             // After a timeout the transfer may still have happened, so check who the leader is.
@@ -109,7 +109,7 @@ final class RaftAdministration implements Administration {
         }
         return RatisPeers.memberId(leader)
                 .map(id -> parts.links()
-                        .transferLeadership(id, member, parts.timing().request()))
+                        .transferLeadership(id, member, parts.timing().requestTimeout()))
                 .orElseGet(() -> notPossible("the leader is not a member"));
     }
 
@@ -154,7 +154,7 @@ final class RaftAdministration implements Administration {
             return notPossible("not a voting member: " + member);
         }
         RaftDetails.Follower follower = followers.getFirst();
-        if (follower.sinceResponse().compareTo(parts.timing().election()) > 0) {
+        if (follower.sinceResponse().compareTo(parts.timing().electionTimeout()) > 0) {
             return notPossible("member " + member + " is not responding to the leader");
         }
         long behind = details.log().last() - follower.matchIndex();
@@ -183,7 +183,7 @@ final class RaftAdministration implements Administration {
                 division.getGroup().getGroupId(),
                 callIds.incrementAndGet(),
                 target,
-                parts.timing().append().toMillis());
+                parts.timing().appendTimeout().toMillis());
         try {
             return division.getRaftServer()
                     .transferLeadershipAsync(request)

@@ -155,10 +155,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         RaftSettings.Port port = settings.port();
         this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MAX_RESPONSE_BYTES);
         this.senders = new LogSenders(
-                network, new LogSenders.Pace(settings.timing().heartbeat(), limits.maxInFlightAppends()), measurements);
-        this.links = new PeerLinks(clusterId, network, limits.attempt());
+                network,
+                new LogSenders.Pace(settings.timing().heartbeatInterval(), limits.maxInFlightAppends()),
+                measurements);
+        this.links = new PeerLinks(clusterId, network, limits.attemptTimeout());
         this.commits = new GroupCommit(
-                settings.self().origin(), this::send, limits, settings.timing().request(), System::nanoTime);
+                settings.self().origin(), this::send, limits, settings.timing().requestTimeout(), System::nanoTime);
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         this.appliedIndex = AppliedIndexFile.of(settings);
@@ -174,13 +176,13 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.administration = new RaftAdministration(
                 this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
         KnownMembers known = new KnownMembers(
-                settings.cluster().initialMembers(), settings.storage().peers(), network::follow);
+                settings.cluster().initialMembers(), settings.storage().peers(), network::updateUrls);
         RatisControl control =
-                new RatisControl(this::division, senders, settings.timing().append());
+                new RatisControl(this::division, senders, settings.timing().appendTimeout());
         this.reads = new QuorumReads(
                 settings.self(),
                 new QuorumReads.Parts(clusterId, known, control, links, machine, this::readThroughLog),
-                settings.timing().readIndex());
+                settings.timing().readIndexTimeout());
         this.members = new MembershipMonitor(
                 settings,
                 limits.members(),
@@ -190,7 +192,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.leases = new LeaderLeases(
                 control::leader,
                 member -> member.equals(self) ? lessor : links.leases(member),
-                settings.timing().request(),
+                settings.timing().requestTimeout(),
                 limits.retryPause());
         disableRatisSystemExit();
         this.logFolder = storage.log();
@@ -220,12 +222,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 PeerTransport.Parts.class);
         RatisMeters.ofThisProcess().register(self, measurements);
         RaftProperties properties = RatisProperties.of(settings, limits);
-        if (FirstElection.isFirst(self, known.newest())) {
+        if (FirstElection.isFirst(self, known.clusterInfo())) {
             FirstElection.campaignImmediately(properties);
         }
         this.server = RaftServer.newBuilder()
                 .setServerId(RatisPeers.peerId(self))
-                .setGroup(RaftGroup.valueOf(groupId, firstPeers(settings, known.newest())))
+                .setGroup(RaftGroup.valueOf(groupId, initialPeers(settings, known.clusterInfo())))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(machine)
                 .setProperties(properties)
@@ -252,7 +254,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
      * grant votes even before it learns that it has become a voter; {@link MembershipMonitor} prevents it from
      * campaigning.
      */
-    private static List<RaftPeer> firstPeers(RaftSettings settings, ClusterInfo known) {
+    private static List<RaftPeer> initialPeers(RaftSettings settings, ClusterInfo known) {
         MemberId self = settings.self().member();
         List<ClusterMember> peers = switch (settings.self().entry()) {
             case INITIAL -> settings.cluster().initialMembers().membership().members();
@@ -440,7 +442,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
     /** Asks another member for a hash of its keys; completes or fails within the request timeout. */
     public CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request) {
-        return links.hash(member, request, timing.request());
+        return links.hash(member, request, timing.requestTimeout());
     }
 
     /** Returns a lease service that forwards to the leader. */

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param retainedEntries the number of entries retained before the snapshot, for slightly lagging followers
  * @param waitingCommands the maximum number of queued commands; further proposals are rejected immediately
  * @param waitingBytes the maximum total size of queued commands
- * @param attempt the timeout for one attempt to send a batch to the leader
+ * @param attemptTimeout the timeout for one attempt to send a batch to the leader
  * @param retryPause the delay before a retry, for example while there is no leader
  */
 record RaftLimits(
@@ -26,7 +26,7 @@ record RaftLimits(
         int retainedEntries,
         int waitingCommands,
         long waitingBytes,
-        Duration attempt,
+        Duration attemptTimeout,
         Duration retryPause,
         MembershipLimits members) {
     /** The entry size that every member supports, whatever its flags and its release. */

@@ -25,15 +25,15 @@ final class RatisProperties {
     }
 
     private static void timing(RaftProperties properties, RaftSettings.Timing timing) {
-        TimeDuration election = of(timing.election());
+        TimeDuration election = of(timing.electionTimeout());
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, of(timing.longestElection()));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.append()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, of(timing.maxElectionTimeout()));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.appendTimeout()));
         // A leader that was paused for longer than the election timeout must step down.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, election);
         // Let a leader that lost its followers campaign again as soon as the others can (the default is 10 s): it may
         // be the only member with an up-to-date log.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.longestElection()));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.maxElectionTimeout()));
         // Keep running after a long pause, such as a laptop's sleep. By default, Ratis closes a server that was paused
         // for a minute.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));

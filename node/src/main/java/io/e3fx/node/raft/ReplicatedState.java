@@ -119,7 +119,7 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /** Completes with a state that includes the entry at {@code raftIndex}. The caller must apply a timeout. */
-    CompletableFuture<Applied> appliedUpTo(long raftIndex) {
+    CompletableFuture<Applied> awaitApplied(long raftIndex) {
         return waits.await(raftIndex, this::applied);
     }
 
@@ -220,7 +220,7 @@ final class ReplicatedState extends BaseStateMachine {
         long startNanos = System.nanoTime();
         State.BatchTransition transition = applied.state().apply(batch);
         observer.entryApplied(Duration.ofNanos(System.nanoTime() - startNanos));
-        heap.checkFor(transition.next().bytes());
+        heap.checkKeysFit(transition.next().bytes());
         applied = new Applied(transition.next(), raftIndex, raftTerm);
         listener.changed(
                 applied, StateListener.Changes.of(batch.commands(), transition.outcomes(), transition.applied()));
@@ -275,7 +275,7 @@ final class ReplicatedState extends BaseStateMachine {
             finished = RaftLog.INVALID_LOG_INDEX;
         }
         if (finished == RaftLog.INVALID_LOG_INDEX
-                && schedule.isDue(newestBytes())
+                && schedule.isDue(latestSnapshotBytes())
                 && writing.compareAndSet(false, true)) {
             schedule.reset();
             snapshotWriter.execute(() -> {
@@ -291,7 +291,7 @@ final class ReplicatedState extends BaseStateMachine {
         return finished;
     }
 
-    private long newestBytes() {
+    private long latestSnapshotBytes() {
         SnapshotInfo newest = snapshots.getLatestSnapshot();
         return newest == null ? 0 : newest.getFiles().getFirst().getFileSize();
     }
@@ -348,7 +348,7 @@ final class ReplicatedState extends BaseStateMachine {
     @Override
     public void close() {
         observer.stopped();
-        if (schedule.isDueOnStop(newestBytes())) {
+        if (schedule.isDueOnStop(latestSnapshotBytes())) {
             var _ = snapshotNow();
         }
         snapshotWriter.close();

@@ -42,7 +42,7 @@ final class ShutdownTransfer {
      * follower, or if all other voters are down or stopping.
      */
     void run() throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + timing.longestElection().toNanos();
+        long deadlineNanos = System.nanoTime() + timing.maxElectionTimeout().toNanos();
         for (MemberId voter : mostUpToDateFirst()) {
             if (keepsRunning(voter, deadlineNanos)) {
                 transferTo(voter, deadlineNanos);
@@ -53,7 +53,7 @@ final class ShutdownTransfer {
 
     private List<MemberId> mostUpToDateFirst() {
         return administration.details().followers().stream()
-                .filter(follower -> follower.sinceResponse().compareTo(timing.election()) <= 0)
+                .filter(follower -> follower.sinceResponse().compareTo(timing.electionTimeout()) <= 0)
                 .sorted(Comparator.comparingLong(RaftDetails.Follower::matchIndex)
                         .reversed()
                         .thenComparing(RaftDetails.Follower::sinceResponse))

@@ -64,14 +64,14 @@ public final class StartupRequests {
         Membership known = new KnownMembers(cluster.initialMembers(), peers, membership -> {}).membership();
         List<Call> calls = new ArrayList<>();
         for (ClusterMember member : known.members()) {
-            Handshake handshake = new Handshake(known.clusterId(), self.member(), self.data(), member.id());
+            Handshake handshake = new Handshake(known.clusterId(), self.member(), self.dataId(), member.id());
             if (!member.id().equals(self.member())) {
                 member.peerUrls().forEach(url -> calls.add(new Call(url, Optional.of(handshake))));
             }
         }
         return callAll(calls, PeerCalls.HANDSHAKE, timeout, View::of).stream()
                 .anyMatch(view ->
-                        view.verdict() == Verdict.REMOVED && view.votes().isWithout(self.member(), 0));
+                        view.verdict() == Verdict.REMOVED && view.votes().confirmsRemoval(self.member(), 0));
     }
 
     private <T> List<T> callAll(List<Call> calls, int kind, Duration timeout, Function<byte[], T> decode) {

@@ -151,7 +151,7 @@ final class ClientActivity {
                     .with("sentBytes", sentBytes)
                     .with("requestsPerSecond", rate(slotRequests, second))
                     .with("bytesPerSecond", rate(slotBytes, second))
-                    .and(example.json());
+                    .withAll(example.json());
         }
     }
 
@@ -163,7 +163,7 @@ final class ClientActivity {
                     .with("micros", nanos / 1000)
                     .with("bytes", bytes)
                     .with("error", error)
-                    .and(keys.json());
+                    .withAll(keys.json());
         }
     }
 

@@ -82,7 +82,7 @@ public final class ClientStats {
                 "clients",
                 clients.entrySet().stream()
                         .map(client ->
-                                client.getKey().json().and(client.getValue().report(second, leaseExists)))
+                                client.getKey().json().withAll(client.getValue().report(second, leaseExists)))
                         .toList());
     }
 

@@ -85,7 +85,7 @@ public final class HttpMetrics {
     }
 
     /** Derives etcd's HTTP metrics, which cover only key requests. */
-    List<MetricSnapshot> asEtcd() {
+    List<MetricSnapshot> etcdMetrics() {
         SortedMap<String, Long> received = new TreeMap<>();
         CounterSnapshot.Builder failed = CounterSnapshot.builder()
                 .name("etcd_http_failed")

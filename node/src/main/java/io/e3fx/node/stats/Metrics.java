@@ -28,10 +28,10 @@ public final class Metrics {
     private final PeerMetrics peers = new PeerMetrics(registry);
     private final RuntimeMetrics runtime = new RuntimeMetrics();
     private final DistributionDataPoint logSynced =
-            disk("etcd_disk_wal_fsync_duration_seconds", "Latency of Raft log fsync calls.");
-    private final DistributionDataPoint snapshotTaken =
-            disk("etcd_debugging_snap_save_total_duration_seconds", "Latency of writing and fsyncing a snapshot.");
-    private final DistributionDataPoint entryApplied = disk(
+            diskHistogram("etcd_disk_wal_fsync_duration_seconds", "Latency of Raft log fsync calls.");
+    private final DistributionDataPoint snapshotTaken = diskHistogram(
+            "etcd_debugging_snap_save_total_duration_seconds", "Latency of writing and fsyncing a snapshot.");
+    private final DistributionDataPoint entryApplied = diskHistogram(
             "etcd_disk_backend_commit_duration_seconds", "Latency of applying a log entry to the in-memory store.");
     private final CounterDataPoint watchRequests =
             counter("etcd_debugging_store_watch_requests", "Total number of watch requests.");
@@ -47,7 +47,7 @@ public final class Metrics {
         return Counter.builder().name(name).help(help).withoutExemplars().register(registry);
     }
 
-    private DistributionDataPoint disk(String name, String help) {
+    private DistributionDataPoint diskHistogram(String name, String help) {
         return Histogram.builder()
                 .name(name)
                 .help(help)
@@ -113,7 +113,7 @@ public final class Metrics {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         registry.scrape().forEach(all::metricSnapshot);
         runtime.scrape().forEach(all::metricSnapshot);
-        http.asEtcd().forEach(all::metricSnapshot);
+        http.etcdMetrics().forEach(all::metricSnapshot);
         MemberStatusMetrics.of(status).forEach(all::metricSnapshot);
         WRITER.write(target, all.build());
     }

@@ -9,7 +9,7 @@ import java.time.Instant;
  */
 final class RecentMessages {
     private static final int CAPACITY = 200;
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
     private final Instant[] times = new Instant[CAPACITY];
     private final long[] sizes = new long[CAPACITY];
@@ -35,7 +35,7 @@ final class RecentMessages {
             return Traffic.NONE;
         }
         Instant newest = times[(oldest + count - 1) % CAPACITY];
-        if (Duration.between(newest, now).compareTo(FRESH) > 0) {
+        if (Duration.between(newest, now).compareTo(MAX_AGE) > 0) {
             oldest = 0;
             count = 0;
             totalBytes = 0;

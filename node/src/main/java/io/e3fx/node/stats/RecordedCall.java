@@ -62,7 +62,7 @@ public final class RecordedCall {
     }
 
     /** Records that the client has been granted a lease or has renewed it. */
-    public void holdsLease(long id) {
+    public void recordLease(long id) {
         client().addLease(id);
     }
 

@@ -22,12 +22,12 @@ final class RuntimeMetrics {
 
     private synchronized PrometheusRegistry registry() {
         if (registry == null) {
-            registry = registered();
+            registry = createRegistry();
         }
         return registry;
     }
 
-    private static PrometheusRegistry registered() {
+    private static PrometheusRegistry createRegistry() {
         PrometheusRegistry all = new PrometheusRegistry();
         ProcessMetrics.builder().register(all);
         JvmMemoryMetrics.builder().register(all);

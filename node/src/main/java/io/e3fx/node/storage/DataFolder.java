@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataFolder implements AutoCloseable {
     private static final String PEERS = "peers";
-    private static final String LEFT = "left";
+    private static final String REMOVED_MARKER = "left";
 
     private final Path member;
     private final Path log;
@@ -75,7 +75,7 @@ public final class DataFolder implements AutoCloseable {
             if (isFirstStart) {
                 // Write the log's owner file before the identity, so that a crash cannot leave an identity without a
                 // log.
-                owner.write(identity.data());
+                owner.write(identity.dataId());
             } else {
                 owner.check(identity);
             }
@@ -149,17 +149,17 @@ public final class DataFolder implements AutoCloseable {
 
     /** Whether the member has been permanently removed from its cluster. */
     public boolean isRemoved() {
-        return Files.exists(member.resolve(LEFT));
+        return Files.exists(member.resolve(REMOVED_MARKER));
     }
 
     /** Records that the member has been permanently removed from its cluster. */
     public void markRemoved() throws IOException {
-        AtomicFile.write(member.resolve(LEFT), "This member was removed from its cluster.\n");
+        AtomicFile.write(member.resolve(REMOVED_MARKER), "This member was removed from its cluster.\n");
     }
 
     /** Undoes {@link #markRemoved}, after {@code --force-new-cluster} has made this member the only member. */
     public void clearRemoved() throws IOException {
-        Files.deleteIfExists(member.resolve(LEFT));
+        Files.deleteIfExists(member.resolve(REMOVED_MARKER));
     }
 
     @Override
@@ -213,7 +213,7 @@ public final class DataFolder implements AutoCloseable {
         // Skip the ID check for a member that joined after bootstrap. It may reuse an initial member's name, so its
         // flags may yield that member's ID.
         boolean belongsToOtherMember = source.memberId()
-                .filter(_ -> identity.joined().isEmpty())
+                .filter(_ -> identity.joinedMemberId().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))
                 .filter(claimed -> identity.initialMembership().member(claimed).isPresent())
                 .isPresent();

@@ -26,17 +26,21 @@ import java.util.stream.Collectors;
  * The identity of the member that owns a data directory. It is created on the first start, after which the {@code
  * --initial-*} flags are ignored, as in etcd (see its "Clustering Guide").
  *
- * @param joined the ID of a member that joined later; empty for an initial member
- * @param data distinguishes this directory from others of the same member
+ * @param joinedMemberId the ID of a member that joined later; empty for an initial member
+ * @param dataId distinguishes this directory from others of the same member
  * @param incarnation the start time in milliseconds, or the previous value plus one if that is greater; distinguishes
  *     this run's batches from earlier ones
  */
 public record Identity(
-        String name, InitialMembers initialMembers, Optional<MemberId> joined, DataId data, long incarnation) {
+        String name,
+        InitialMembers initialMembers,
+        Optional<MemberId> joinedMemberId,
+        DataId dataId,
+        long incarnation) {
     private static final String INITIAL_MEMBER_PREFIX = "founder.";
 
     public Identity {
-        if (joined.isEmpty() && !initialMembers.peerUrlsByName().containsKey(name)) {
+        if (joinedMemberId.isEmpty() && !initialMembers.peerUrlsByName().containsKey(name)) {
             throw new IllegalArgumentException("member " + name + " is not among the initial members "
                     + initialMembers.peerUrlsByName().keySet());
         }
@@ -47,12 +51,12 @@ public record Identity(
     }
 
     public MemberId memberId() {
-        return joined.orElseGet(() -> MemberId.initial(
+        return joinedMemberId.orElseGet(() -> MemberId.initial(
                 initialMembers.peerUrlsByName().getOrDefault(name, List.of()), initialMembers.token()));
     }
 
     Identity startedAt(long nowMillis) {
-        return new Identity(name, initialMembers, joined, data, Math.max(incarnation + 1, nowMillis));
+        return new Identity(name, initialMembers, joinedMemberId, dataId, Math.max(incarnation + 1, nowMillis));
     }
 
     /**
@@ -65,23 +69,24 @@ public record Identity(
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties lines = new Properties();
+        Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
-            lines.load(new StringReader(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+            properties.load(new StringReader(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
             SortedMap<String, List<MemberUrl>> initialMembers = new TreeMap<>();
-            for (String key : lines.stringPropertyNames()) {
+            for (String key : properties.stringPropertyNames()) {
                 if (key.startsWith(INITIAL_MEMBER_PREFIX)) {
-                    initialMembers.put(key.substring(INITIAL_MEMBER_PREFIX.length()), urls(lines.getProperty(key)));
+                    initialMembers.put(
+                            key.substring(INITIAL_MEMBER_PREFIX.length()), urls(properties.getProperty(key)));
                 }
             }
-            long incarnation = Long.parseLong(line(lines, "incarnation"));
-            Optional<MemberId> joined =
-                    Optional.ofNullable(lines.getProperty("member")).map(text -> valid(MemberId.parse(text), "member"));
+            long incarnation = Long.parseLong(requiredProperty(properties, "incarnation"));
+            Optional<MemberId> joinedMemberId = Optional.ofNullable(properties.getProperty("member"))
+                    .map(text -> valid(MemberId.parse(text), "member"));
             return Optional.of(new Identity(
-                    line(lines, "name"),
-                    new InitialMembers(line(lines, "token"), initialMembers),
-                    joined,
-                    valid(DataId.parse(line(lines, "data")), "data"),
+                    requiredProperty(properties, "name"),
+                    new InitialMembers(requiredProperty(properties, "token"), initialMembers),
+                    joinedMemberId,
+                    valid(DataId.parse(requiredProperty(properties, "data")), "data"),
                     incarnation));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is corrupt: " + e.getMessage(), e);
@@ -89,27 +94,27 @@ public record Identity(
     }
 
     void write(Path file) throws IOException {
-        Map<String, String> lines = new TreeMap<>();
-        lines.put("name", name);
-        lines.put("token", initialMembers.token());
-        lines.put("incarnation", Long.toString(incarnation));
-        lines.put("data", data.text());
-        joined.ifPresent(id -> lines.put("member", id.text()));
+        Map<String, String> properties = new TreeMap<>();
+        properties.put("name", name);
+        properties.put("token", initialMembers.token());
+        properties.put("incarnation", Long.toString(incarnation));
+        properties.put("data", dataId.text());
+        joinedMemberId.ifPresent(id -> properties.put("member", id.text()));
         initialMembers
                 .peerUrlsByName()
-                .forEach((memberName, urls) -> lines.put(
+                .forEach((memberName, urls) -> properties.put(
                         INITIAL_MEMBER_PREFIX + memberName,
                         urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
         StringBuilder text = new StringBuilder("# Whose data this is. Written by the member; not to be edited.\n");
-        lines.forEach((key, value) -> text.append(escaped(key, "=:#!"))
+        properties.forEach((key, value) -> text.append(escaped(key, "=:#!"))
                 .append('=')
                 .append(escaped(value, ""))
                 .append('\n'));
         AtomicFile.write(file, text.toString());
     }
 
-    private static String line(Properties lines, String key) {
-        String value = lines.getProperty(key);
+    private static String requiredProperty(Properties properties, String key) {
+        String value = properties.getProperty(key);
         if (value == null) {
             throw new IllegalArgumentException(key + " is missing");
         }

@@ -19,9 +19,9 @@ record LogOwner(Path log) {
     private static final String OWNER = "owner";
 
     /** Creates the log directory and records the data directory ID in it. */
-    void write(DataId data) throws IOException {
+    void write(DataId dataId) throws IOException {
         Folders.createPrivate(log);
-        AtomicFile.write(log.resolve(OWNER), data.text() + "\n");
+        AtomicFile.write(log.resolve(OWNER), dataId.text() + "\n");
     }
 
     /**
@@ -33,12 +33,12 @@ record LogOwner(Path log) {
         Path owner = log.resolve(OWNER);
         if (Files.exists(owner)) {
             String text = Files.readString(owner).strip();
-            if (!DataId.parse(text).equals(Optional.of(identity.data()))) {
+            if (!DataId.parse(text).equals(Optional.of(identity.dataId()))) {
                 throw new IOException("the log in " + log + " belongs to another data directory, not to member "
                         + identity.memberId() + "; give each member its own --wal-dir");
             }
         } else if (holdsData(log)) {
-            write(identity.data()); // Earlier releases did not write the owner file.
+            write(identity.dataId()); // Earlier releases did not write the owner file.
         } else {
             throw new IOException(
                     "the log of member " + identity.memberId() + ", which records its votes, is missing from " + log

@@ -26,16 +26,16 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     /** The maximum CRL size, enough for a few hundred thousand certificates. */
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
-    private final X509ExtendedTrustManager signed;
-    private final Optional<X509CRL> revoked;
+    private final X509ExtendedTrustManager delegate;
+    private final Optional<X509CRL> crl;
     private final AllowedName allowed;
     private final Consumer<String> onRejected;
     private final boolean verifiesServers;
 
     private CertificateCheck(
-            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, Clients clients, Consumer<String> onRejected) {
-        this.signed = signed;
-        this.revoked = revoked;
+            X509ExtendedTrustManager delegate, Optional<X509CRL> crl, Clients clients, Consumer<String> onRejected) {
+        this.delegate = delegate;
+        this.crl = crl;
         this.allowed = clients.allowed();
         this.verifiesServers = clients.certificates() != TlsSettings.Certificates.UNVERIFIED;
         this.onRejected = onRejected;
@@ -53,49 +53,49 @@ final class CertificateCheck extends X509ExtendedTrustManager {
      * @param onRejected receives the reason when a certificate is rejected
      * @throws IOException with a one-line message for the user if the CRL cannot be read
      */
-    static CertificateCheck of(Clients clients, X509ExtendedTrustManager signed, Consumer<String> onRejected)
+    static CertificateCheck of(Clients clients, X509ExtendedTrustManager delegate, Consumer<String> onRejected)
             throws IOException {
-        Optional<X509CRL> revoked = clients.revoked().isPresent()
-                ? Optional.of(list(clients.revoked().get()))
+        Optional<X509CRL> crl = clients.crlFile().isPresent()
+                ? Optional.of(readCrl(clients.crlFile().get()))
                 : Optional.empty();
-        return new CertificateCheck(signed, revoked, clients, onRejected);
+        return new CertificateCheck(delegate, crl, clients, onRejected);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
-        check(chain, () -> signed.checkClientTrusted(chain, keyType));
+        check(chain, () -> delegate.checkClientTrusted(chain, keyType));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyType, Socket socket) throws CertificateException {
-        check(chain, () -> signed.checkClientTrusted(chain, keyType, socket));
+        check(chain, () -> delegate.checkClientTrusted(chain, keyType, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String keyType, SSLEngine engine)
             throws CertificateException {
-        check(chain, () -> signed.checkClientTrusted(chain, keyType, engine));
+        check(chain, () -> delegate.checkClientTrusted(chain, keyType, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
-        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType));
+        checkServer(chain, () -> delegate.checkServerTrusted(chain, keyType));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType, Socket socket) throws CertificateException {
-        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType, socket));
+        checkServer(chain, () -> delegate.checkServerTrusted(chain, keyType, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType, SSLEngine engine)
             throws CertificateException {
-        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType, engine));
+        checkServer(chain, () -> delegate.checkServerTrusted(chain, keyType, engine));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return signed.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 
     private void checkServer(X509Certificate[] chain, Signatures signatures) throws CertificateException {
@@ -115,10 +115,10 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-        if (revoked.isPresent()) {
+        if (crl.isPresent()) {
             for (X509Certificate certificate : chain) {
                 // Match only the serial number, as etcd does: the CRL need not come from the same CA.
-                if (revoked.get().getRevokedCertificate(certificate.getSerialNumber()) != null) {
+                if (crl.get().getRevokedCertificate(certificate.getSerialNumber()) != null) {
                     throw new CertificateException(
                             "certificate serial %x revoked".formatted(certificate.getSerialNumber()));
                 }
@@ -147,7 +147,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         return false;
     }
 
-    private static X509CRL list(Path path) throws IOException {
+    private static X509CRL readCrl(Path path) throws IOException {
         byte[] bytes = UserFile.read(path, MAX_BYTES);
         try {
             return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(bytes));

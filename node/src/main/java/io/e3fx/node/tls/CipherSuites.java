@@ -17,15 +17,15 @@ public final class CipherSuites {
      *
      * @throws IOException with a one-line message for the user if a suite is not supported
      */
-    public static List<String> of(TlsSettings files) throws IOException {
-        SSLContext java = java();
+    public static List<String> of(TlsSettings settings) throws IOException {
+        SSLContext java = defaultContext();
         List<String> offered = List.of(java.getDefaultSSLParameters().getCipherSuites());
-        if (files.cipherSuites().isEmpty()) {
+        if (settings.cipherSuites().isEmpty()) {
             return offered.stream().filter(CipherSuites::isModern).toList();
         }
         Set<String> supported = Set.of(java.getSupportedSSLParameters().getCipherSuites());
         var suites = new LinkedHashSet<String>();
-        for (String name : files.cipherSuites()) {
+        for (String name : settings.cipherSuites()) {
             // etcd omits the _SHA256 suffix of the ChaCha20 suites.
             String known = name.endsWith("_CHACHA20_POLY1305") ? name + "_SHA256" : name;
             if (!supported.contains(known)) {
@@ -37,7 +37,7 @@ public final class CipherSuites {
         return List.copyOf(suites);
     }
 
-    private static SSLContext java() {
+    private static SSLContext defaultContext() {
         try {
             return SSLContext.getDefault();
         } catch (NoSuchAlgorithmException e) {

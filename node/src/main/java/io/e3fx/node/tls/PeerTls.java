@@ -14,16 +14,16 @@ import org.slf4j.LoggerFactory;
 public final class PeerTls {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
-    private final TlsSettings files;
+    private final TlsSettings settings;
     private final Reloaded<TlsCredentials> credentials;
     private final List<String> cipherSuites;
     private final AtomicReference<String> lastRejection = new AtomicReference<>("");
 
-    private PeerTls(TlsSettings files) throws IOException {
-        this.files = files;
+    private PeerTls(TlsSettings settings) throws IOException {
+        this.settings = settings;
         this.credentials =
-                new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::logRejection));
-        this.cipherSuites = CipherSuites.of(files);
+                new Reloaded<>(TlsCredentials.paths(settings), () -> TlsCredentials.read(settings, this::logRejection));
+        this.cipherSuites = CipherSuites.of(settings);
     }
 
     /**
@@ -32,17 +32,21 @@ public final class PeerTls {
      * @throws IOException with a one-line message for the user if a file is unreadable or a key does not match its
      *     certificate
      */
-    public static PeerTls open(TlsSettings files) throws IOException {
+    public static PeerTls open(TlsSettings settings) throws IOException {
         try {
-            return new PeerTls(files);
+            return new PeerTls(settings);
         } catch (IOException e) {
-            if (files.outgoing().isEmpty()) {
+            if (settings.outgoing().isEmpty()) {
                 throw e;
             }
             // Retry without the separate client certificate and key. Earlier releases never read those files, so errors
             // in them must not prevent startup.
             PeerTls plain = new PeerTls(new TlsSettings(
-                    files.certificate(), files.key(), files.clients(), files.cipherSuites(), files.versions()));
+                    settings.certificate(),
+                    settings.key(),
+                    settings.clients(),
+                    settings.cipherSuites(),
+                    settings.versions()));
             LOG.warn("--peer-client-cert-file is ignored: {}", e.getMessage());
             return plain;
         }
@@ -50,13 +54,13 @@ public final class PeerTls {
 
     /** {@return whether connecting peers must present a certificate} */
     public boolean requiresCertificates() {
-        return files.clients().certificates() == Certificates.REQUIRED
-                || files.clients().certificates() == Certificates.NAMES_USER;
+        return settings.clients().certificates() == Certificates.REQUIRED
+                || settings.clients().certificates() == Certificates.NAMES_USER;
     }
 
     /** {@return the enabled TLS versions, newest first} */
     public List<String> protocols() {
-        return files.versions().protocols();
+        return settings.versions().protocols();
     }
 
     public List<String> cipherSuites() {

@@ -11,14 +11,14 @@ import javax.net.ssl.TrustManager;
 
 /** Server-side TLS for client connections. Changes to the files apply to new connections. Thread-safe. */
 public final class ServerTls {
-    private final TlsSettings files;
+    private final TlsSettings settings;
     private final Reloaded<SSLContext> context;
     private final String[] cipherSuites;
 
-    private ServerTls(TlsSettings files) throws IOException {
-        this.files = files;
-        this.context = new Reloaded<>(TlsCredentials.paths(files), () -> newContext(files));
-        this.cipherSuites = CipherSuites.of(files).toArray(String[]::new);
+    private ServerTls(TlsSettings settings) throws IOException {
+        this.settings = settings;
+        this.context = new Reloaded<>(TlsCredentials.paths(settings), () -> newContext(settings));
+        this.cipherSuites = CipherSuites.of(settings).toArray(String[]::new);
     }
 
     /**
@@ -27,32 +27,32 @@ public final class ServerTls {
      * @throws IOException with a one-line message for the user if a file is unreadable or the key does not match the
      *     certificate
      */
-    public static ServerTls open(TlsSettings files) throws IOException {
-        return new ServerTls(files);
+    public static ServerTls open(TlsSettings settings) throws IOException {
+        return new ServerTls(settings);
     }
 
     /** {@return a server-mode engine for a new connection} */
     public SSLEngine newEngine() {
         SSLEngine engine = context.value().createSSLEngine();
         engine.setUseClientMode(false);
-        engine.setNeedClientAuth(files.clients().certificates() != Certificates.NOT_REQUESTED);
-        engine.setEnabledProtocols(files.versions().protocols().toArray(String[]::new));
+        engine.setNeedClientAuth(settings.clients().certificates() != Certificates.NOT_REQUESTED);
+        engine.setEnabledProtocols(settings.versions().protocols().toArray(String[]::new));
         engine.setEnabledCipherSuites(cipherSuites);
         return engine;
     }
 
     /** {@return whether the common name of a client certificate identifies a user} */
     public boolean authenticatesUsers() {
-        return files.clients().certificates() == Certificates.NAMES_USER;
+        return settings.clients().certificates() == Certificates.NAMES_USER;
     }
 
-    private static SSLContext newContext(TlsSettings files) throws IOException {
-        TlsCredentials credentials = TlsCredentials.read(files, _ -> {});
+    private static SSLContext newContext(TlsSettings settings) throws IOException {
+        TlsCredentials credentials = TlsCredentials.read(settings, _ -> {});
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    new KeyManager[] {credentials.keys()},
-                    new TrustManager[] {credentials.trust()},
+                    new KeyManager[] {credentials.keyManager()},
+                    new TrustManager[] {credentials.trustManager()},
                     new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {

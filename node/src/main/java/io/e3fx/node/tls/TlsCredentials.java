@@ -22,19 +22,19 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * The key and trust material of one port.
  *
- * @param keys this member's certificate and key
- * @param trust verifies remote certificates
+ * @param keyManager this member's certificate and key
+ * @param trustManager verifies remote certificates
  */
-public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+public record TlsCredentials(X509ExtendedKeyManager keyManager, X509ExtendedTrustManager trustManager) {
 
     /** Returns all files that the settings refer to. */
-    static List<Path> paths(TlsSettings files) {
-        Clients clients = files.clients();
+    static List<Path> paths(TlsSettings settings) {
+        Clients clients = settings.clients();
         return Stream.of(
-                        Stream.of(files.certificate(), files.key()),
-                        files.outgoing().stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())),
+                        Stream.of(settings.certificate(), settings.key()),
+                        settings.outgoing().stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())),
                         clients.trustedCas().stream(),
-                        clients.revoked().stream())
+                        clients.crlFile().stream())
                 .flatMap(path -> path)
                 .toList();
     }
@@ -46,16 +46,17 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
      * @throws IOException with a one-line message for the user if a file is unreadable or a key does not match its
      *     certificate
      */
-    static TlsCredentials read(TlsSettings files, Consumer<String> onRejected) throws IOException {
+    static TlsCredentials read(TlsSettings settings, Consumer<String> onRejected) throws IOException {
         try {
-            X509ExtendedKeyManager keys = keys(files.certificate(), files.key());
-            if (files.outgoing().isPresent()) {
-                TlsSettings.KeyPair outgoing = files.outgoing().get();
-                keys = new ClientServerKeyManager(keys, keys(outgoing.certificate(), outgoing.key()));
+            X509ExtendedKeyManager keyManager = readKeyManager(settings.certificate(), settings.key());
+            if (settings.outgoing().isPresent()) {
+                TlsSettings.KeyPair outgoing = settings.outgoing().get();
+                keyManager =
+                        new ClientServerKeyManager(keyManager, readKeyManager(outgoing.certificate(), outgoing.key()));
             }
-            return new TlsCredentials(keys, trust(files.clients(), onRejected));
+            return new TlsCredentials(keyManager, readTrustManager(settings.clients(), onRejected));
         } catch (GeneralSecurityException e) {
-            throw new IOException("tls: " + e.getMessage() + " (" + files.certificate() + ")", e);
+            throw new IOException("tls: " + e.getMessage() + " (" + settings.certificate() + ")", e);
         }
     }
 
@@ -78,7 +79,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         return signature.verify(signed);
     }
 
-    private static X509ExtendedKeyManager keys(Path certificate, Path keyFile)
+    private static X509ExtendedKeyManager readKeyManager(Path certificate, Path keyFile)
             throws GeneralSecurityException, IOException {
         List<X509Certificate> chain = Pem.certificates(certificate);
         PrivateKey key = Pem.privateKey(keyFile);
@@ -91,14 +92,14 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
         factory.init(store, none);
         for (KeyManager manager : factory.getKeyManagers()) {
-            if (manager instanceof X509ExtendedKeyManager keys) {
-                return keys;
+            if (manager instanceof X509ExtendedKeyManager keyManager) {
+                return keyManager;
             }
         }
         throw new IllegalStateException("no X509ExtendedKeyManager is available");
     }
 
-    private static X509ExtendedTrustManager trust(Clients clients, Consumer<String> onRejected)
+    private static X509ExtendedTrustManager readTrustManager(Clients clients, Consumer<String> onRejected)
             throws GeneralSecurityException, IOException {
         KeyStore trustStore = null;
         if (clients.trustedCas().isPresent()) {

@@ -39,11 +39,11 @@ public record TlsSettings(
      *
      * @param certificates whether clients must present a certificate
      * @param trustedCas the CA certificates in PEM; empty to use the system CAs
-     * @param revoked a CRL in PEM or DER
+     * @param crlFile a CRL in PEM or DER
      * @param allowed the name that a client certificate must have
      */
     public record Clients(
-            Certificates certificates, Optional<Path> trustedCas, Optional<Path> revoked, AllowedName allowed) {}
+            Certificates certificates, Optional<Path> trustedCas, Optional<Path> crlFile, AllowedName allowed) {}
 
     /** The name that a certificate must be issued for. */
     public sealed interface AllowedName {

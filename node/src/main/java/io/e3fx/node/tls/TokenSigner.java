@@ -43,10 +43,11 @@ public sealed interface TokenSigner {
                 }
                 return new Hmac(new SecretKeySpec(secret, "HmacSHA" + method.substring(2)));
             }
-            Optional<PrivateKey> signing =
+            Optional<PrivateKey> signingKey =
                     privateKey.isPresent() ? Optional.of(Pem.privateKey(privateKey.get())) : Optional.empty();
-            PublicKey verifying = publicKey.isPresent() ? Pem.publicKey(publicKey.get()) : derived(signing);
-            Asymmetric signer = new Asymmetric(method, verifying, signing);
+            PublicKey verificationKey =
+                    publicKey.isPresent() ? Pem.publicKey(publicKey.get()) : derivePublicKey(signingKey);
+            Asymmetric signer = new Asymmetric(method, verificationKey, signingKey);
             signer.check();
             return signer;
         } catch (GeneralSecurityException e) {
@@ -54,7 +55,7 @@ public sealed interface TokenSigner {
         }
     }
 
-    private static PublicKey derived(Optional<PrivateKey> key) throws GeneralSecurityException, IOException {
+    private static PublicKey derivePublicKey(Optional<PrivateKey> key) throws GeneralSecurityException, IOException {
         if (key.isPresent() && key.get() instanceof RSAPrivateCrtKey rsa) {
             return KeyFactory.getInstance("RSA")
                     .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
@@ -81,31 +82,32 @@ public sealed interface TokenSigner {
      * Signs with a private key and verifies with its public key.
      *
      * @param method such as RS256
-     * @param verifying the public key
-     * @param signing the private key, if this member issues tokens
+     * @param verificationKey the public key
+     * @param signingKey the private key, if this member issues tokens
      */
-    record Asymmetric(String method, PublicKey verifying, Optional<PrivateKey> signing) implements TokenSigner {
+    record Asymmetric(String method, PublicKey verificationKey, Optional<PrivateKey> signingKey)
+            implements TokenSigner {
         @Override
         public Optional<byte[]> sign(byte[] content) throws GeneralSecurityException {
-            if (signing.isEmpty()) {
+            if (signingKey.isEmpty()) {
                 return Optional.empty();
             }
-            Signature signer = algorithm();
-            signer.initSign(signing.get());
+            Signature signer = newSignature();
+            signer.initSign(signingKey.get());
             signer.update(content);
             return Optional.of(signer.sign());
         }
 
         @Override
         public boolean verifies(byte[] content, byte[] signature) throws GeneralSecurityException {
-            Signature verifier = algorithm();
-            verifier.initVerify(verifying);
+            Signature verifier = newSignature();
+            verifier.initVerify(verificationKey);
             verifier.update(content);
             return verifier.verify(signature);
         }
 
         private void check() throws GeneralSecurityException, IOException {
-            algorithm().initVerify(verifying);
+            newSignature().initVerify(verificationKey);
             byte[] content = {1};
             Optional<byte[]> signature = sign(content);
             if (signature.isPresent() && !verifies(content, signature.get())) {
@@ -113,7 +115,7 @@ public sealed interface TokenSigner {
             }
         }
 
-        private Signature algorithm() throws GeneralSecurityException {
+        private Signature newSignature() throws GeneralSecurityException {
             String bits = method.substring(2);
             return switch (method.substring(0, 2)) {
                 case "RS" -> Signature.getInstance("SHA" + bits + "withRSA");

@@ -51,7 +51,7 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
 
     /** Finds a user. The root user always has the root role, even if it was revoked. */
     public Optional<V2User> user(String name) {
-        return Optional.ofNullable(users.get(name)).map(V2User::withRootsRole);
+        return Optional.ofNullable(users.get(name)).map(V2User::withImplicitRootRole);
     }
 
     /** Finds a role. The root role always exists. */
@@ -64,7 +64,7 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
      * work normally.
      */
     public Stream<V2User> listedUsers() {
-        return users.values().stream().filter(user -> !isHidden(user.name())).map(V2User::withRootsRole);
+        return users.values().stream().filter(user -> !isHidden(user.name())).map(V2User::withImplicitRootRole);
     }
 
     /** Returns the roles to list, including root, except for names that start with {@code _}. */

@@ -39,25 +39,25 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
     EventHistory with(V2Event event) {
         long index = event.etcdIndex();
         return new EventHistory(events.plus(index, event), oldestIndex, index, bytes + KeyFootprint.of(event))
-                .from(index - CAPACITY + 1);
+                .trimBefore(index - CAPACITY + 1);
     }
 
     /** Advances the index without recording an event. */
     EventHistory withoutEventAt(long newIndex) {
-        return new EventHistory(events, oldestIndex, newIndex, bytes).from(newIndex - CAPACITY + 1);
+        return new EventHistory(events, oldestIndex, newIndex, bytes).trimBefore(newIndex - CAPACITY + 1);
     }
 
     /** Drops the oldest events until the rest fit in the given size. The newest event is always retained. */
-    EventHistory within(long maxBytes) {
+    EventHistory trimToBytes(long maxBytes) {
         EventHistory retained = this;
         while (retained.bytes > maxBytes && retained.events.size() > 1) {
-            retained = retained.from(retained.events.firstKey() + 1);
+            retained = retained.trimBefore(retained.events.firstKey() + 1);
         }
         return retained;
     }
 
     /** The history without the events before {@code index}. */
-    private EventHistory from(long index) {
+    private EventHistory trimBefore(long index) {
         if (index <= oldestIndex) {
             return this;
         }
@@ -80,7 +80,7 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
             return Optional.empty();
         }
         return events.tailMap(fromIndex, true).values().stream()
-                .filter(scope::findsInHistory)
+                .filter(scope::matchesInHistory)
                 .findFirst();
     }
 }

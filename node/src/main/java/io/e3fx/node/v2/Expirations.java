@@ -7,35 +7,35 @@ import org.pcollections.TreePSet;
 /**
  * An index of the nodes that have a TTL. Immutable.
  *
- * @param due the expiring keys, earliest expiration first
+ * @param keys the expiring keys, earliest expiration first
  * @param bytes the memory used by these entries
  */
-public record Expirations(TreePSet<ExpiringKey> due, long bytes) {
+public record Expirations(TreePSet<ExpiringKey> keys, long bytes) {
     static final Expirations NONE = new Expirations(TreePSet.empty(), 0);
 
-    static Expirations of(Collection<ExpiringKey> due) {
-        return NONE.with(TreePSet.from(due), due);
+    static Expirations of(Collection<ExpiringKey> keys) {
+        return NONE.with(TreePSet.from(keys), keys);
     }
 
     Expirations plus(ExpiringKey more) {
-        return with(due.plus(more), List.of(more));
+        return with(keys.plus(more), List.of(more));
     }
 
     Expirations minus(ExpiringKey gone) {
-        return without(due.minus(gone), List.of(gone));
+        return without(keys.minus(gone), List.of(gone));
     }
 
     Expirations minusAll(Collection<ExpiringKey> gone) {
-        return without(due.minusAll(gone), gone);
+        return without(keys.minusAll(gone), gone);
     }
 
     private Expirations with(TreePSet<ExpiringKey> next, Collection<ExpiringKey> more) {
-        check(next.size() - due.size(), more);
+        check(next.size() - keys.size(), more);
         return new Expirations(next, bytes + bytesOf(more));
     }
 
     private Expirations without(TreePSet<ExpiringKey> next, Collection<ExpiringKey> gone) {
-        check(due.size() - next.size(), gone);
+        check(keys.size() - next.size(), gone);
         return new Expirations(next, bytes - bytesOf(gone));
     }
 

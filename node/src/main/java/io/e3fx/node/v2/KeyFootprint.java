@@ -10,7 +10,7 @@ final class KeyFootprint {
     static final long NODE = 168;
 
     /** Bytes per expiration: the timestamp and its index entry. */
-    static final long DUE = 168;
+    static final long EXPIRING_KEY = 168;
 
     /** The overhead in bytes per key segment of an {@link ExpiringKey} or {@link NodeImage}. */
     static final long NAME = 40;
@@ -28,8 +28,8 @@ final class KeyFootprint {
         return name.length() + node.bytes();
     }
 
-    static long of(ExpiringKey due) {
-        return DUE + of(due.key());
+    static long of(ExpiringKey expiring) {
+        return EXPIRING_KEY + of(expiring.key());
     }
 
     static long of(V2Event event) {

@@ -69,7 +69,7 @@ final class Tree {
     }
 
     /** Calls {@code action} for each node in the subtree that has a TTL. */
-    static void forEachDue(KeyPath top, TreeNode node, Consumer<ExpiringKey> action) {
+    static void forEachExpiring(KeyPath top, TreeNode node, Consumer<ExpiringKey> action) {
         Deque<Placed> open = new ArrayDeque<>();
         open.push(new Placed(top, node));
         while (!open.isEmpty()) {

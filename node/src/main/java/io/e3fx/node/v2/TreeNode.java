@@ -88,7 +88,7 @@ public sealed interface TreeNode {
                     files - files(old));
         }
 
-        Directory expiring(Expiry newExpiry) {
+        Directory withExpiry(Expiry newExpiry) {
             return new Directory(children, modifiedIndex, createdIndex, newExpiry, bytes, files);
         }
 

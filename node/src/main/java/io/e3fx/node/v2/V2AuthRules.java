@@ -46,7 +46,7 @@ final class V2AuthRules {
         if (existing.isPresent()) {
             return rejectedOnWrite(auth, new AuthRejection.Conflict("auth: User " + put.name() + " already exists."));
         }
-        V2User user = new V2User(put.name(), put.password().get(), put.roles()).withRootsRole();
+        V2User user = new V2User(put.name(), put.password().get(), put.roles()).withImplicitRootRole();
         return written(auth, auth.with(user), new AuthOutcome.UserCreated(user));
     }
 
@@ -96,7 +96,7 @@ final class V2AuthRules {
 
     private static Transition create(Auth auth, V2Role role) {
         if (role.isRoot()) {
-            return rejected(auth, isRoot());
+            return rejected(auth, rootRoleRejection());
         }
         if (auth.role(role.name()).isPresent()) {
             return rejectedOnWrite(auth, new AuthRejection.Conflict("auth: Role " + role.name() + " already exists."));
@@ -107,7 +107,7 @@ final class V2AuthRules {
     private static Transition update(Auth auth, V2AuthChange.UpdateRole update) {
         String name = update.name();
         if (name.equals(V2Role.ROOT.name())) {
-            return rejected(auth, isRoot());
+            return rejected(auth, rootRoleRejection());
         }
         Optional<V2Role> existing = auth.role(name);
         if (existing.isEmpty()) {
@@ -134,7 +134,7 @@ final class V2AuthRules {
 
     private static Transition deleteRole(Auth auth, String name) {
         if (name.equals(V2Role.ROOT.name())) {
-            return rejected(auth, isRoot());
+            return rejected(auth, rootRoleRejection());
         }
         if (auth.role(name).isEmpty()) {
             return rejectedOnWrite(auth, new AuthRejection.Missing("auth: Role " + name + " doesn't exist."));
@@ -142,7 +142,7 @@ final class V2AuthRules {
         return written(auth, auth.withoutRole(name), new AuthOutcome.Done());
     }
 
-    private static AuthRejection isRoot() {
+    private static AuthRejection rootRoleRejection() {
         return new AuthRejection.Forbidden("auth: Cannot modify role root: is root role.");
     }
 

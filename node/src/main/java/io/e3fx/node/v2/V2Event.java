@@ -32,15 +32,15 @@ public record V2Event(Action action, Visibility visibility, NodeImage node, Opti
         COMPARE_AND_DELETE("compareAndDelete"),
         EXPIRE("expire");
 
-        private final String word;
+        private final String text;
 
-        Action(String word) {
-            this.word = word;
+        Action(String text) {
+            this.text = text;
         }
 
         /** Returns the action's name in JSON. */
-        public String word() {
-            return word;
+        public String text() {
+            return text;
         }
     }
 

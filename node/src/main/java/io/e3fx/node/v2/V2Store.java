@@ -28,7 +28,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     /** Restores a keyspace from a snapshot, rebuilding the expirations from the tree. */
     public static V2Store restored(Directory root, EventHistory history) {
         List<ExpiringKey> due = new ArrayList<>();
-        Tree.forEachDue(KeyPath.ROOT, root, due::add);
+        Tree.forEachExpiring(KeyPath.ROOT, root, due::add);
         return new V2Store(root, Expirations.of(due), history);
     }
 
@@ -60,7 +60,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
 
     /** Trims the history to the given size, retaining at least the newest event. */
     public V2Store withHistoryWithin(long maxBytes) {
-        return history.bytes() <= maxBytes ? this : new V2Store(root, expirations, history.within(maxBytes));
+        return history.bytes() <= maxBytes ? this : new V2Store(root, expirations, history.trimToBytes(maxBytes));
     }
 
     public Lookup get(KeyPath path) {
@@ -68,12 +68,14 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /** Returns the keys that have a TTL, earliest expiration first. */
-    public SortedSet<ExpiringKey> due() {
-        return expirations.due();
+    public SortedSet<ExpiringKey> expiringKeys() {
+        return expirations.keys();
     }
 
     public Optional<Instant> nextExpiration() {
-        return due().isEmpty() ? Optional.empty() : Optional.of(due().first().at());
+        return expiringKeys().isEmpty()
+                ? Optional.empty()
+                : Optional.of(expiringKeys().first().at());
     }
 
     public KeyChange apply(KeyCommand command, Instant now) {
@@ -141,12 +143,12 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             case Lookup.Found(Directory old) -> {
                 // The response shows the new index, but the stored directory keeps its old one (recorded case
                 // update-dir).
-                Directory next = old.expiring(expiry);
+                Directory next = old.withExpiry(expiry);
                 Visibility visibility = visibility(content);
                 NodeImage image = NodeImage.of(path, next, now).modifiedAt(etcdIndex() + 1);
                 V2Event event =
                         new V2Event(Action.UPDATE, visibility, image, Optional.of(NodeImage.of(path, old, now)));
-                yield done(Tree.put(root, path, next, 0), retimed(path, old, next), event, Directory.ROOT);
+                yield done(Tree.put(root, path, next, 0), updatedExpirations(path, old, next), event, Directory.ROOT);
             }
             case Lookup.Found(File old) -> {
                 TreeNode node = file(content, old, etcdIndex() + 1, old.createdIndex(), expiry);
@@ -197,7 +199,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         V2Store store = this;
         List<Applied> applied = new ArrayList<>();
         while (store.nextExpiration().filter(at -> !at.isAfter(now)).isPresent()) {
-            KeyPath path = store.due().first().key();
+            KeyPath path = store.expiringKeys().first().key();
             if (!(store.get(path) instanceof Lookup.Found(TreeNode node))) {
                 throw new IllegalStateException("an expiring key does not exist: " + path);
             }
@@ -251,12 +253,16 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             Action action, KeyPath path, File old, TreeNode node, Visibility visibility, Instant now) {
         NodeImage before = NodeImage.of(path, old, now);
         V2Event event = new V2Event(action, visibility, NodeImage.of(path, node, now), Optional.of(before));
-        return done(Tree.put(root, path, node, etcdIndex() + 1), retimed(path, old, node), event, Directory.ROOT);
+        return done(
+                Tree.put(root, path, node, etcdIndex() + 1),
+                updatedExpirations(path, old, node),
+                event,
+                Directory.ROOT);
     }
 
     private KeyChange.Done removed(Action action, KeyPath path, TreeNode old, Instant now) {
         List<ExpiringKey> gone = new ArrayList<>();
-        Tree.forEachDue(path, old, gone::add);
+        Tree.forEachExpiring(path, old, gone::add);
         NodeImage after = NodeImage.removed(path, old, etcdIndex() + 1);
         V2Event event = new V2Event(action, Visibility.NOTIFIED, after, Optional.of(NodeImage.of(path, old, now)));
         return done(Tree.remove(root, path), expirations.minusAll(gone), event, old);
@@ -267,7 +273,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
                 new V2Store(nextRoot, nextExpirations, history.with(event)), new Applied(event, removed));
     }
 
-    private Expirations retimed(KeyPath path, TreeNode old, TreeNode next) {
+    private Expirations updatedExpirations(KeyPath path, TreeNode old, TreeNode next) {
         if (old.expiry().equals(next.expiry())) {
             return expirations;
         }

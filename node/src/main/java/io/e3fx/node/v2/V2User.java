@@ -32,7 +32,7 @@ public record V2User(String name, V2PasswordHash password, TextList roles) {
     }
 
     /** Adds the root role if this is the root user, as etcd always does. */
-    V2User withRootsRole() {
+    V2User withImplicitRootRole() {
         if (!name.equals(ROOT) || hasRootRole()) {
             return this;
         }

@@ -18,7 +18,7 @@ public record WatchScope(KeyPath key, Depth depth) {
      * directory removal matches if the directory's path is a string prefix of the watched key (recorded case
      * watch-past-deleted-prefix).
      */
-    boolean findsInHistory(V2Event event) {
+    boolean matchesInHistory(V2Event event) {
         if (event.visibility() == V2Event.Visibility.REFRESH) {
             return false;
         }

@@ -101,7 +101,7 @@ public record AuthStore(
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }
-        return user.isRoot() || has(user, required, leases)
+        return user.hasRootRole() || has(user, required, leases)
                 ? Optional.empty()
                 : Optional.of(V3Rejection.PERMISSION_DENIED);
     }

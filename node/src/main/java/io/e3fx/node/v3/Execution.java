@@ -48,7 +48,7 @@ final class Execution {
     }
 
     private Optional<V3Rejection> rejection(V3Request.Put put) {
-        if (!before.leases().canHold(put.lease())) {
+        if (!before.leases().canAttachTo(put.lease())) {
             return Optional.of(V3Rejection.LEASE_NOT_FOUND);
         }
         boolean mustExist =

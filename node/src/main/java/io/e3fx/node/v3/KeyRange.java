@@ -43,7 +43,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
     }
 
     /** Whether a key with this prefix can be in the range. */
-    public boolean touches(String prefix) {
+    public boolean overlapsPrefix(String prefix) {
         ByteString bytes = ByteString.of(prefix);
         return key.commonPrefixLength(bytes) == bytes.length() || contains(bytes);
     }
@@ -74,14 +74,14 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
                 return true;
             }
             if (other.contains(next.get())) {
-                next = other.firstAfter();
+                next = other.exclusiveEnd();
             }
         }
         return next.filter(this::contains).isEmpty();
     }
 
     /** Returns the first key after the range, or empty if the range is unbounded. */
-    private Optional<ByteString> firstAfter() {
+    private Optional<ByteString> exclusiveEnd() {
         if (rangeEnd.isEmpty()) {
             return Optional.of(key.successor());
         }

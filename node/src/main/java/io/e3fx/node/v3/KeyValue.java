@@ -12,7 +12,7 @@ package io.e3fx.node.v3;
 public record KeyValue(
         ByteString key, ByteString value, long createRevision, long modRevision, long version, long lease) {
     /** The memory overhead of one version, excluding its key, value and lease attachment. */
-    private static final long OWN_BYTES = 128;
+    private static final long OVERHEAD_BYTES = 128;
 
     private static final long LEASE_BYTES = 56;
 
@@ -30,7 +30,7 @@ public record KeyValue(
      * usually share one instance.
      */
     public long bytes() {
-        return OWN_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
+        return OVERHEAD_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
     }
 
     KeyValue withoutValue() {

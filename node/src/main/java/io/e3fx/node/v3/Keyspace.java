@@ -77,16 +77,16 @@ public record Keyspace(
 
     /** Returns the version of {@code key} at {@code atRevision}, which must not be compacted. */
     Optional<KeyValue> get(ByteString key, long atRevision) {
-        int position = end(key, atRevision) - 1;
-        return isOf(key, position)
+        int position = positionAfter(key, atRevision) - 1;
+        return isVersionOf(key, position)
                 ? Optional.of(versions.get(position)).filter(version -> !version.isDeletion())
                 : Optional.empty();
     }
 
     /** Returns the first retained version or deletion of {@code key} after {@code afterRevision}. */
     public Optional<KeyValue> next(ByteString key, long afterRevision) {
-        int position = end(key, afterRevision);
-        return position < versions.size() && isOf(key, position)
+        int position = positionAfter(key, afterRevision);
+        return position < versions.size() && isVersionOf(key, position)
                 ? Optional.of(versions.get(position))
                 : Optional.empty();
     }
@@ -134,12 +134,12 @@ public record Keyspace(
         if (atRevision < compactedRevision) {
             throw new IllegalArgumentException("compacted: " + atRevision);
         }
-        int start = log.end(change -> change.modRevision() < atRevision);
-        int end = log.end(change -> change.modRevision() <= atRevision);
+        int start = log.partitionPoint(change -> change.modRevision() < atRevision);
+        int end = log.partitionPoint(change -> change.modRevision() <= atRevision);
         List<KeyValue> changes = log.subList(start, end);
         return LazyList.of(
                 (int) changes.stream().filter(filter).count(),
-                () -> changes.stream().filter(filter).map(change -> new V3Event(change, before(change))));
+                () -> changes.stream().filter(filter).map(change -> new V3Event(change, prevKv(change))));
     }
 
     /**
@@ -175,10 +175,10 @@ public record Keyspace(
 
     /** Returns a view of the retained changes at or after {@code atRevision}. */
     public List<KeyValue> changes(long atRevision) {
-        return log.subList(log.end(change -> change.modRevision() < atRevision), log.size());
+        return log.subList(log.partitionPoint(change -> change.modRevision() < atRevision), log.size());
     }
 
-    private Optional<KeyValue> before(KeyValue change) {
+    private Optional<KeyValue> prevKv(KeyValue change) {
         return change.modRevision() > compactedRevision
                 ? get(change.key(), change.modRevision() - 1)
                 : Optional.empty();
@@ -198,7 +198,7 @@ public record Keyspace(
                 : exists ? live.replaced(position, change) : live.inserted(position, change);
         return new Keyspace(
                 nextLive,
-                versions.inserted(end(key, change.modRevision()), change),
+                versions.inserted(positionAfter(key, change.modRevision()), change),
                 log.inserted(log.size(), change),
                 change.modRevision(),
                 compactedRevision,
@@ -239,7 +239,7 @@ public record Keyspace(
             retained = retained.removed(position);
             retainedBytes -= change.bytes();
         }
-        if (isOf(change.key(), position - 1)) {
+        if (isVersionOf(change.key(), position - 1)) {
             retained = retained.removed(position - 1);
             retainedBytes -= versions.get(position - 1).bytes();
         }
@@ -256,32 +256,32 @@ public record Keyspace(
 
     /** The position of {@code version} among {@link #versions}. */
     public int position(KeyValue version) {
-        return end(version.key(), version.modRevision()) - 1;
+        return positionAfter(version.key(), version.modRevision()) - 1;
     }
 
     /** Returns the position just after the last version of {@code key} at or before {@code atRevision}. */
-    private int end(ByteString key, long atRevision) {
-        return versions.end(version -> {
+    private int positionAfter(ByteString key, long atRevision) {
+        return versions.partitionPoint(version -> {
             int order = version.key().compareTo(key);
             return order < 0 || (order == 0 && version.modRevision() <= atRevision);
         });
     }
 
     private int livePosition(ByteString key) {
-        return live.end(pair -> pair.key().compareTo(key) < 0);
+        return live.partitionPoint(pair -> pair.key().compareTo(key) < 0);
     }
 
     private boolean isLive(ByteString key, int position) {
         return position < live.size() && live.get(position).key().equals(key);
     }
 
-    private boolean isOf(ByteString key, int position) {
+    private boolean isVersionOf(ByteString key, int position) {
         return position >= 0 && versions.get(position).key().equals(key);
     }
 
     private static List<KeyValue> within(PersistentList<KeyValue> ordered, KeyRange keys) {
-        int start = ordered.end(pair -> keys.startsAfter(pair.key()));
-        int end = ordered.end(pair -> keys.endsAfter(pair.key()));
+        int start = ordered.partitionPoint(pair -> keys.startsAfter(pair.key()));
+        int end = ordered.partitionPoint(pair -> keys.endsAfter(pair.key()));
         return start < end ? ordered.subList(start, end) : List.of();
     }
 }

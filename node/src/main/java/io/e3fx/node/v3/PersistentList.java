@@ -58,20 +58,20 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
      * Returns the position of the first element that does not match {@code isBefore}, or the size if all match.
      * Matching elements must form a prefix of the list.
      */
-    int end(Predicate<? super E> isBefore) {
+    int partitionPoint(Predicate<? super E> isBefore) {
         Node node = root;
         int start = 0;
         while (node instanceof Branch branch) {
-            int child = Math.max(end(branch.children, isBefore) - 1, 0);
+            int child = Math.max(partitionPoint(branch.children, isBefore) - 1, 0);
             start += branch.start(child);
             node = branch.children[child];
         }
-        return start + end(((Leaf) node).elements, isBefore);
+        return start + partitionPoint(((Leaf) node).elements, isBefore);
     }
 
     /** Binary search among the elements of a leaf or the children of a branch. */
     @SuppressWarnings("unchecked") // Only elements of type E are stored.
-    private int end(Object[] parts, Predicate<? super E> isBefore) {
+    private int partitionPoint(Object[] parts, Predicate<? super E> isBefore) {
         int low = 0;
         int high = parts.length;
         while (low < high) {

@@ -43,7 +43,7 @@ public sealed interface RequiredPermission {
             case V3Request.Range range -> new Keys(V3Permission.Type.READ, range.keys());
             case V3Request.Put put -> ofPut(put);
             case V3Request.DeleteRange delete ->
-                new Keys(written(delete.options().contains(Option.PREV_KV)), delete.keys());
+                new Keys(typeForWrite(delete.options().contains(Option.PREV_KV)), delete.keys());
             case V3Request.Txn txn -> ofTxn(txn);
             case V3Request.Compact _,
                     V3Request.LeaseRestart _,
@@ -58,13 +58,14 @@ public sealed interface RequiredPermission {
     }
 
     private static RequiredPermission ofPut(V3Request.Put put) {
-        RequiredPermission ofKey = new Keys(written(put.options().contains(Option.PREV_KV)), KeyRange.of(put.key()));
+        RequiredPermission ofKey =
+                new Keys(typeForWrite(put.options().contains(Option.PREV_KV)), KeyRange.of(put.key()));
         return put.lease() == V3Lease.NONE
                 ? ofKey
                 : new All(List.of(ofKey, new LeaseKeys(V3Permission.Type.WRITE, put.lease())));
     }
 
-    private static V3Permission.Type written(boolean isPrevKvRequested) {
+    private static V3Permission.Type typeForWrite(boolean isPrevKvRequested) {
         return isPrevKvRequested ? V3Permission.Type.READWRITE : V3Permission.Type.WRITE;
     }
 

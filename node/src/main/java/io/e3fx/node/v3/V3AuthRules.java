@@ -17,15 +17,15 @@ final class V3AuthRules {
             case V3AuthChange.AddUser(var name, var password) -> addUser(auth, name, password);
             case V3AuthChange.DeleteUser(var name) -> deleteUser(auth, name);
             case V3AuthChange.ChangePassword(var name, var password) ->
-                ofUser(auth, name, user -> done(auth.with(user.withPassword(password))));
+                changeUser(auth, name, user -> done(auth.with(user.withPassword(password))));
             case V3AuthChange.GrantRole(var user, var role) -> grant(auth, user, role);
             case V3AuthChange.RevokeRole(var user, var role) -> revoke(auth, user, role);
             case V3AuthChange.AddRole(var name) -> addRole(auth, name);
             case V3AuthChange.DeleteRole(var name) -> deleteRole(auth, name);
             case V3AuthChange.GrantPermission(var name, var permission) ->
-                ofRole(auth, name, role -> done(auth.with(role.with(permission))));
+                changeRole(auth, name, role -> done(auth.with(role.with(permission))));
             case V3AuthChange.RevokePermission(var name, var keys) ->
-                ofRole(
+                changeRole(
                         auth,
                         name,
                         role -> role.permissions().containsKey(keys)
@@ -44,7 +44,7 @@ final class V3AuthRules {
         if (root.isEmpty()) {
             return rejected(auth, V3Rejection.ROOT_USER_MISSING);
         }
-        return root.get().isRoot() ? done(auth.enabled()) : rejected(auth, V3Rejection.ROOT_ROLE_MISSING);
+        return root.get().hasRootRole() ? done(auth.enabled()) : rejected(auth, V3Rejection.ROOT_ROLE_MISSING);
     }
 
     private static Transition addUser(AuthStore auth, String name, Optional<V3PasswordHash> password) {
@@ -59,11 +59,11 @@ final class V3AuthRules {
     private static Transition deleteUser(AuthStore auth, String name) {
         return auth.isEnabled() && name.equals(V3User.ROOT)
                 ? rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT)
-                : ofUser(auth, name, _ -> done(auth.withoutUser(name)));
+                : changeUser(auth, name, _ -> done(auth.withoutUser(name)));
     }
 
     private static Transition grant(AuthStore auth, String name, String role) {
-        return ofUser(auth, name, user -> {
+        return changeUser(auth, name, user -> {
             if (!role.equals(V3Role.ROOT) && auth.role(role).isEmpty()) {
                 return rejected(auth, V3Rejection.ROLE_NOT_FOUND);
             }
@@ -77,7 +77,7 @@ final class V3AuthRules {
         if (auth.isEnabled() && name.equals(V3User.ROOT) && role.equals(V3Role.ROOT)) {
             return rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT);
         }
-        return ofUser(
+        return changeUser(
                 auth,
                 name,
                 user -> user.roles().contains(role)
@@ -97,7 +97,7 @@ final class V3AuthRules {
     private static Transition deleteRole(AuthStore auth, String name) {
         return auth.isEnabled() && name.equals(V3Role.ROOT)
                 ? rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT)
-                : ofRole(auth, name, _ -> done(auth.withoutRole(name)));
+                : changeRole(auth, name, _ -> done(auth.withoutRole(name)));
     }
 
     /** Checks that the user's password has not changed since the proposing member verified it. */
@@ -113,11 +113,11 @@ final class V3AuthRules {
                 : rejected(auth, V3Rejection.AUTH_FAILED);
     }
 
-    private static Transition ofUser(AuthStore auth, String name, Function<V3User, Transition> change) {
+    private static Transition changeUser(AuthStore auth, String name, Function<V3User, Transition> change) {
         return auth.user(name).map(change).orElseGet(() -> rejected(auth, V3Rejection.USER_NOT_FOUND));
     }
 
-    private static Transition ofRole(AuthStore auth, String name, Function<V3Role, Transition> change) {
+    private static Transition changeRole(AuthStore auth, String name, Function<V3Role, Transition> change) {
         return auth.role(name).map(change).orElseGet(() -> rejected(auth, V3Rejection.ROLE_NOT_FOUND));
     }
 

@@ -7,11 +7,11 @@ import org.pcollections.TreePSet;
  *
  * @param id never 0
  * @param ttlSeconds the granted TTL, which each renewal restores
- * @param grant the grant's sequence number, which {@link V3Leases#start} uses to distinguish leases that reuse an ID
+ * @param grantSequence the grant's sequence number, which {@link V3Leases#startSequence} uses to distinguish leases that reuse an ID
  * @param checkpointSeconds the remaining TTL at the last checkpoint; 0 if there has been none since the last renewal
  * @param keys the attached keys, sorted
  */
-public record V3Lease(long id, long ttlSeconds, long grant, long checkpointSeconds, TreePSet<ByteString> keys) {
+public record V3Lease(long id, long ttlSeconds, long grantSequence, long checkpointSeconds, TreePSet<ByteString> keys) {
     /** The ID that means "no lease". */
     static final long NONE = 0;
 

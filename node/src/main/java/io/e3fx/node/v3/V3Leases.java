@@ -6,19 +6,19 @@ import org.pcollections.TreePSet;
 /**
  * All leases and their attached keys. Immutable.
  *
- * @param starts a sequence number, incremented by each grant and each restart of all timers
- * @param restart the sequence number of the last restart
+ * @param lastSequence a sequence number, incremented by each grant and each restart of all timers
+ * @param restartSequence the sequence number of the last restart
  */
-public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) {
+public record V3Leases(TreePMap<Long, V3Lease> byId, long lastSequence, long restartSequence) {
     public static final V3Leases NONE = new V3Leases(TreePMap.empty(), 0, 0);
 
     /**
      * Identifies one run of a lease's timer, which begins with a grant or a restart.
      *
      * @param lease the lease ID
-     * @param start the sequence number of that grant or restart
+     * @param startSequence the sequence number of that grant or restart
      */
-    public record Run(long lease, long start) {}
+    public record Run(long lease, long startSequence) {}
 
     /**
      * The remaining TTL of a lease.
@@ -35,8 +35,8 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     }
 
     /** Returns the sequence number at which a lease's timer last started: its grant or a later restart. */
-    public long start(V3Lease lease) {
-        return Math.max(lease.grant(), restart);
+    public long startSequence(V3Lease lease) {
+        return Math.max(lease.grantSequence(), restartSequence);
     }
 
     /** The estimated memory use of one lease, excluding its attached keys. */
@@ -48,20 +48,20 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
 
     /** Adds a lease with no keys. */
     public V3Leases granted(long id, long ttlSeconds) {
-        long start = starts + 1;
-        V3Lease lease = new V3Lease(id, ttlSeconds, start, 0, TreePSet.empty());
-        return new V3Leases(byId.plus(id, lease), start, restart);
+        long startSequence = lastSequence + 1;
+        V3Lease lease = new V3Lease(id, ttlSeconds, startSequence, 0, TreePSet.empty());
+        return new V3Leases(byId.plus(id, lease), startSequence, restartSequence);
     }
 
     /** Restarts the timers of all leases. */
     V3Leases restarted() {
-        return new V3Leases(byId, starts + 1, starts + 1);
+        return new V3Leases(byId, lastSequence + 1, lastSequence + 1);
     }
 
     /** Whether the lease exists and its timer has not been restarted since {@code run}. */
     boolean isCurrent(Run run) {
         V3Lease lease = byId.get(run.lease());
-        return lease != null && start(lease) == run.start();
+        return lease != null && startSequence(lease) == run.startSequence();
     }
 
     /**
@@ -73,17 +73,17 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
         if (lease == null || (checkpoint.remainingSeconds() > 0 && !isCurrent(checkpoint.run()))) {
             return this;
         }
-        V3Lease next =
-                new V3Lease(lease.id(), lease.ttlSeconds(), lease.grant(), checkpoint.remainingSeconds(), lease.keys());
-        return new V3Leases(byId.plus(lease.id(), next), starts, restart);
+        V3Lease next = new V3Lease(
+                lease.id(), lease.ttlSeconds(), lease.grantSequence(), checkpoint.remainingSeconds(), lease.keys());
+        return new V3Leases(byId.plus(lease.id(), next), lastSequence, restartSequence);
     }
 
     V3Leases revoked(long id) {
-        return new V3Leases(byId.minus(id), starts, restart);
+        return new V3Leases(byId.minus(id), lastSequence, restartSequence);
     }
 
     /** Whether {@code id} is an existing lease or 0 (no lease). */
-    boolean canHold(long id) {
+    boolean canAttachTo(long id) {
         return id == V3Lease.NONE || byId.containsKey(id);
     }
 
@@ -103,7 +103,8 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     }
 
     private V3Leases with(V3Lease lease, TreePSet<ByteString> keys) {
-        V3Lease next = new V3Lease(lease.id(), lease.ttlSeconds(), lease.grant(), lease.checkpointSeconds(), keys);
-        return new V3Leases(byId.plus(lease.id(), next), starts, restart);
+        V3Lease next =
+                new V3Lease(lease.id(), lease.ttlSeconds(), lease.grantSequence(), lease.checkpointSeconds(), keys);
+        return new V3Leases(byId.plus(lease.id(), next), lastSequence, restartSequence);
     }
 }

@@ -60,7 +60,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
      *
      * @param member the ID of the member whose limit was reached
      */
-    public <R extends V3Response> Transition<R> full(long member) {
+    public <R extends V3Response> Transition<R> rejectWithNoSpace(long member) {
         Alarm alarm = new Alarm(member, Alarm.Kind.NOSPACE);
         return new Transition<>(
                 new V3Store(keyspace, leases, spaceQuota.armed(alarm)), new Rejected<>(V3Rejection.NO_SPACE));
@@ -72,7 +72,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
 
     private Transition<?> execute(V3Request<?> request) {
         return switch (request) {
-            case V3Request.Op<?> op -> operate(op);
+            case V3Request.Op<?> op -> executeOp(op);
             case V3Request.Compact(long revision) -> compact(revision);
             case V3Request.LeaseGrant(long id, long ttlSeconds) -> grant(id, ttlSeconds);
             case V3Request.LeaseRevoke(long id) -> revoke(id);
@@ -83,7 +83,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         };
     }
 
-    private Transition<?> operate(V3Request.Op<?> op) {
+    private Transition<?> executeOp(V3Request.Op<?> op) {
         if (op instanceof V3Request.Txn txn && Writes.overlap(txn)) {
             return rejected(V3Rejection.DUPLICATE_KEY);
         }
@@ -109,7 +109,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         if (ttlSeconds > V3Lease.MAX_TTL_SECONDS) {
             return rejected(V3Rejection.LEASE_TTL_TOO_LARGE);
         }
-        return leases.canHold(id)
+        return leases.canAttachTo(id)
                 ? rejected(V3Rejection.LEASE_EXISTS)
                 : done(with(keyspace, leases.granted(id, ttlSeconds)));
     }

@@ -13,7 +13,7 @@ public record V3User(String name, Optional<V3PasswordHash> password, TreePSet<St
     /** The user that must exist before auth can be enabled. */
     static final String ROOT = "root";
 
-    public boolean isRoot() {
+    public boolean hasRootRole() {
         return roles.contains(V3Role.ROOT);
     }
 

@@ -119,7 +119,7 @@ class MembershipTest {
                 .contains(ClusterMember.unstarted(FOURTH, "", urls("http://h:1", "http://h:2")))
                 .hasValueSatisfying(member -> assertThat(member.isStarted()).isFalse());
         var admitted = done(four.admit(FOURTH, DATA));
-        assertThat(admitted.member(FOURTH).flatMap(ClusterMember::data)).contains(DATA);
+        assertThat(admitted.member(FOURTH).flatMap(ClusterMember::dataId)).contains(DATA);
         assertThat(admitted.member(FOURTH).map(ClusterMember::isStarted)).contains(false);
     }
 
@@ -181,12 +181,12 @@ class MembershipTest {
 
     @Test
     void peerUrlUpdateAcceptsOnlyOwnOrUnusedUrls() {
-        var moved = done(three.move(ETCD1, urls("http://h:1")));
+        var moved = done(three.updatePeerUrls(ETCD1, urls("http://h:1")));
         assertThat(moved.member(ETCD1)).contains(ClusterMember.unstarted(ETCD1, "etcd1", urls("http://h:1")));
-        assertThat(done(three.move(ETCD1, urls("http://etcd1:2380")))).isEqualTo(three);
-        assertRejected(three.move(ETCD1, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
-        assertRejected(three.move(FOURTH, urls("http://h:1")), Problem.ID_NOT_FOUND);
-        assertRejected(done(three.remove(ETCD1)).move(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
+        assertThat(done(three.updatePeerUrls(ETCD1, urls("http://etcd1:2380")))).isEqualTo(three);
+        assertRejected(three.updatePeerUrls(ETCD1, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
+        assertRejected(three.updatePeerUrls(FOURTH, urls("http://h:1")), Problem.ID_NOT_FOUND);
+        assertRejected(done(three.remove(ETCD1)).updatePeerUrls(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
     }
 
     @Test

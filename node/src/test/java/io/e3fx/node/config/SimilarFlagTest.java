@@ -26,18 +26,18 @@ class SimilarFlagTest {
         "hepl, help"
     })
     void suggestsIntendedFlag(String word, String flag) {
-        assertThat(SimilarWord.to(word, Flags.NAMES)).contains(flag);
+        assertThat(SimilarWord.closest(word, Flags.NAMES)).contains(flag);
     }
 
     @Test
     void breaksTiesAlphabetically() {
-        assertThat(SimilarWord.to("ac", List.of("b", "ad", "ab"))).contains("ab");
+        assertThat(SimilarWord.closest("ac", List.of("b", "ad", "ab"))).contains("ab");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tls-version", "wal", "port-2379-tcp-addr", "li", "1", ""})
     void suggestsNothingForDissimilarWord(String word) {
-        assertThat(SimilarWord.to(word, List.of("fault-injection", "listen-client-urls", "cors")))
+        assertThat(SimilarWord.closest(word, List.of("fault-injection", "listen-client-urls", "cors")))
                 .isEmpty();
         assertThat(SimilarWord.hint(word, List.of("fault-injection"), name -> "--" + name))
                 .isEmpty();
@@ -47,13 +47,13 @@ class SimilarFlagTest {
     void suggestsNothingForWordOverHundredCharacters() {
         String longest = "x".repeat(100);
 
-        assertThat(SimilarWord.to(longest, List.of(longest))).contains(longest);
-        assertThat(SimilarWord.to(longest + "x", List.of(longest))).isEmpty();
+        assertThat(SimilarWord.closest(longest, List.of(longest))).contains(longest);
+        assertThat(SimilarWord.closest(longest + "x", List.of(longest))).isEmpty();
     }
 
     @Test
     void neverSuggestsObsoleteFlags() {
-        assertThat(SimilarWord.to("w", Flags.NAMES)).isEmpty();
+        assertThat(SimilarWord.closest("w", Flags.NAMES)).isEmpty();
         assertThat(Flags.SETTINGS).doesNotContain("v", "force", "help", "version");
     }
 }

@@ -26,78 +26,79 @@ final class FaultsTest {
 
     @Test
     void hasNoFaultsInitially() {
-        assertThat(faults.on(ONE, Direction.IN)).isEmpty();
+        assertThat(faults.effectOn(ONE, Direction.IN)).isEmpty();
         assertThat(faults.active()).isEmpty();
     }
 
     @Test
     void faultAppliesOnlyToItsPeerAndDirection() {
-        faults.begin(new Fault(ONE, EnumSet.of(Direction.OUT), DROP), MINUTE);
+        faults.inject(new Fault(ONE, EnumSet.of(Direction.OUT), DROP), MINUTE);
 
-        assertThat(faults.on(ONE, Direction.OUT)).contains(DROP);
-        assertThat(faults.on(ONE, Direction.IN)).isEmpty();
-        assertThat(faults.on(TWO, Direction.OUT)).isEmpty();
-        assertThat(faults.on(Optional.empty(), Direction.OUT)).isEmpty();
+        assertThat(faults.effectOn(ONE, Direction.OUT)).contains(DROP);
+        assertThat(faults.effectOn(ONE, Direction.IN)).isEmpty();
+        assertThat(faults.effectOn(TWO, Direction.OUT)).isEmpty();
+        assertThat(faults.effectOn(Optional.empty(), Direction.OUT)).isEmpty();
     }
 
     @Test
     void faultWithoutPeerAppliesToAllPeersIncludingUnknown() {
-        faults.begin(everything(DROP), MINUTE);
+        faults.inject(everything(DROP), MINUTE);
 
-        assertThat(faults.on(TWO, Direction.IN)).contains(DROP);
-        assertThat(faults.on(Optional.empty(), Direction.OUT)).contains(DROP);
+        assertThat(faults.effectOn(TWO, Direction.IN)).contains(DROP);
+        assertThat(faults.effectOn(Optional.empty(), Direction.OUT)).contains(DROP);
     }
 
     @Test
     void delaysAddUpAndPrecedenceIsRefuseThenDropThenDelay() {
-        faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
-        faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
-        assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
+        faults.inject(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
+        faults.inject(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
+        assertThat(faults.effectOn(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
 
-        faults.begin(everything(DROP), MINUTE);
-        assertThat(faults.on(ONE, Direction.IN)).contains(DROP);
+        faults.inject(everything(DROP), MINUTE);
+        assertThat(faults.effectOn(ONE, Direction.IN)).contains(DROP);
 
-        faults.begin(everything(REFUSE), MINUTE);
-        assertThat(faults.on(ONE, Direction.IN)).contains(REFUSE);
+        faults.inject(everything(REFUSE), MINUTE);
+        assertThat(faults.effectOn(ONE, Direction.IN)).contains(REFUSE);
     }
 
     @Test
     void faultExpiresAndReinjectionResetsDuration() {
-        faults.begin(everything(DROP), MINUTE);
+        faults.inject(everything(DROP), MINUTE);
         now.addAndGet(MINUTE.toNanos() / 2);
-        faults.begin(everything(DROP), MINUTE);
+        faults.inject(everything(DROP), MINUTE);
         assertThat(faults.active()).containsExactly(new Faults.Active(everything(DROP), MINUTE));
 
         now.addAndGet(MINUTE.toNanos() - 1);
-        assertThat(faults.on(ONE, Direction.IN)).contains(DROP);
+        assertThat(faults.effectOn(ONE, Direction.IN)).contains(DROP);
         now.addAndGet(1);
-        assertThat(faults.on(ONE, Direction.IN)).isEmpty();
+        assertThat(faults.effectOn(ONE, Direction.IN)).isEmpty();
         assertThat(faults.active()).isEmpty();
     }
 
     @Test
     void healClearsAllFaults() {
-        faults.begin(everything(DROP), MINUTE);
+        faults.inject(everything(DROP), MINUTE);
         faults.heal();
-        assertThat(faults.on(ONE, Direction.IN)).isEmpty();
+        assertThat(faults.effectOn(ONE, Direction.IN)).isEmpty();
     }
 
     @Test
     void expiredFaultsDoNotCountTowardFaultLimit() {
         for (int i = 0; i < Faults.MAX_ACTIVE; i++) {
-            assertThat(faults.begin(delay(i + 1), MINUTE)).isTrue();
+            assertThat(faults.inject(delay(i + 1), MINUTE)).isTrue();
         }
-        assertThat(faults.begin(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isFalse();
-        assertThat(faults.begin(delay(1), MINUTE)).isTrue();
+        assertThat(faults.inject(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isFalse();
+        assertThat(faults.inject(delay(1), MINUTE)).isTrue();
         now.addAndGet(MINUTE.toNanos());
-        assertThat(faults.begin(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isTrue();
+        assertThat(faults.inject(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT-1S", "PT1H0.001S"})
     void rejectsDurationOutOfRange(Duration duration) {
-        assertThatThrownBy(() -> faults.begin(everything(DROP), duration)).isInstanceOf(IllegalArgumentException.class);
-        assertThat(faults.begin(everything(DROP), Faults.MAX_DURATION)).isTrue();
+        assertThatThrownBy(() -> faults.inject(everything(DROP), duration))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(faults.inject(everything(DROP), Faults.MAX_DURATION)).isTrue();
     }
 
     @Test

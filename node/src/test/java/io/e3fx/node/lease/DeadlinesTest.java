@@ -134,7 +134,7 @@ class DeadlinesTest {
 
     private void apply(V3Request<?> request) {
         store = store.apply(request).next();
-        deadlines.follow(store.leases());
+        deadlines.syncWith(store.leases());
     }
 
     /** Advances the clock in small steps, because {@code Deadlines} treats a large jump as a process pause. */
@@ -142,7 +142,7 @@ class DeadlinesTest {
         long end = nanos + time.toNanos();
         while (end - nanos > 0) {
             nanos += Math.min(end - nanos, Deadlines.MAX_GAP.toNanos());
-            deadlines.follow(store.leases());
+            deadlines.syncWith(store.leases());
         }
     }
 

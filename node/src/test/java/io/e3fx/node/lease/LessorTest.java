@@ -44,10 +44,10 @@ class LessorTest {
     @Test
     void revokesExpiredLeaseThroughLog() {
         advance(TTL);
-        assertThat(lessor.remaining(1)).isCompletedWithValue(Optional.of(Duration.ZERO));
+        assertThat(lessor.remainingTtl(1)).isCompletedWithValue(Optional.of(Duration.ZERO));
 
         consensus.commit();
-        assertThat(lessor.remaining(1)).isCompletedWithValue(Optional.empty());
+        assertThat(lessor.remainingTtl(1)).isCompletedWithValue(Optional.empty());
         assertThat(consensus.applied().state().v3().leases().byId()).isEmpty();
     }
 
@@ -115,7 +115,7 @@ class LessorTest {
         nanos += TTL.toNanos();
         next.tick();
         consensus.commit();
-        assertThat(next.remaining(1)).isCompletedWithValue(Optional.empty());
+        assertThat(next.remainingTtl(1)).isCompletedWithValue(Optional.empty());
     }
 
     @Test
@@ -133,7 +133,7 @@ class LessorTest {
         lessor.checkpoint(SECOND);
         assertThat(consensus.waiting).isEmpty();
 
-        assertThat(successor().remaining(1)).isCompletedWithValue(Optional.of(SECOND));
+        assertThat(successor().remainingTtl(1)).isCompletedWithValue(Optional.of(SECOND));
     }
 
     @Test
@@ -156,7 +156,7 @@ class LessorTest {
         consensus.commit();
         assertThat(renewal).isCompletedWithValue(Optional.of(TTL));
         assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
-        assertThat(successor().remaining(1)).isCompletedWithValue(Optional.of(TTL));
+        assertThat(successor().remainingTtl(1)).isCompletedWithValue(Optional.of(TTL));
     }
 
     @Test

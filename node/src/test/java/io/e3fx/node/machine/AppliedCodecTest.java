@@ -57,7 +57,7 @@ class AppliedCodecTest {
     void rebuildsExpirations() {
         State restored = restore(snapshot(small)).state();
 
-        assertThat(restored.v2().store().due())
+        assertThat(restored.v2().store().expiringKeys())
                 .containsExactly(
                         new ExpiringKey(NOW.plusSeconds(5), KeyPath.of("/d/b")),
                         new ExpiringKey(NOW.plusSeconds(9), KeyPath.of("/d")));
@@ -232,7 +232,7 @@ class AppliedCodecTest {
 
         State restored = work.get();
 
-        assertThat(restored.v2().store().due()).containsExactly(new ExpiringKey(NOW.plusSeconds(5), deep));
+        assertThat(restored.v2().store().expiringKeys()).containsExactly(new ExpiringKey(NOW.plusSeconds(5), deep));
     }
 
     /** Returns a small state with one of everything that a snapshot can contain. */

@@ -34,8 +34,8 @@ class HeapTest {
 
     @Test
     void rejectsKeyspaceLargerThanHalfOfHeapAndSuggestsLargerHeap() {
-        assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
+        assertThatCode(() -> heap.checkKeysFit(192 * MIB)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> heap.checkKeysFit(192 * MIB + 1))
                 .isInstanceOf(InsufficientHeapException.class)
                 .hasMessage("the cluster's keys use 193 MiB, too much for a heap of 384 MiB: start this member"
                         + " with -Xmx769m or more, or a local cluster with 'e3fx up --memory 769m'");

@@ -116,7 +116,7 @@ class V3AuthCodecTest {
     private static AuthStore read(byte[] bytes) throws IOException {
         Decoder in = decoder(bytes);
         AuthStore auth = V3AuthCodec.read(in);
-        in.end();
+        in.requireEnd();
         return auth;
     }
 }

@@ -141,7 +141,7 @@ class V3RequestCodecTest {
     private static V3Request<?> read(byte[] bytes) throws IOException {
         Decoder in = new Decoder(new ByteArrayInputStream(bytes));
         V3Request<?> request = V3RequestCodec.read(in);
-        in.end();
+        in.requireEnd();
         return request;
     }
 }

@@ -106,7 +106,7 @@ class V3StoreCodecTest {
     private static V3Store read(byte[] bytes) throws IOException {
         Decoder in = new Decoder(new ByteArrayInputStream(bytes));
         V3Store store = V3StoreCodec.read(in, DataFormat.TWO);
-        in.end();
+        in.requireEnd();
         return store;
     }
 }

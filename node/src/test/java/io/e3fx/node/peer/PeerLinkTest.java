@@ -138,7 +138,7 @@ final class PeerLinkTest {
             link = faulty.link(MEMBER);
             assertEchoes();
             Fault drop = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
-            assertThat(faults.begin(drop, Duration.ofMinutes(1))).isTrue();
+            assertThat(faults.inject(drop, Duration.ofMinutes(1))).isTrue();
             CompletableFuture<byte[]> dropped = link.call(ECHO, new byte[0]);
 
             faults.heal();

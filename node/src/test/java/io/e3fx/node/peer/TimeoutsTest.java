@@ -15,8 +15,8 @@ class TimeoutsTest {
 
     @Test
     void failsOnlyOverdueFutures() {
-        var patient = timeouts.limit(new CompletableFuture<>(), Duration.ofHours(1));
-        var overdue = timeouts.limit(new CompletableFuture<>(), Duration.ZERO);
+        var patient = timeouts.orTimeout(new CompletableFuture<>(), Duration.ofHours(1));
+        var overdue = timeouts.orTimeout(new CompletableFuture<>(), Duration.ZERO);
         assertThat(checks).hasSize(1);
 
         checks.remove().run();
@@ -37,7 +37,7 @@ class TimeoutsTest {
         assertThat(late).isNotDone();
         assertThat(checks).isEmpty();
 
-        var _ = timeouts.limit(late, Duration.ZERO);
+        var _ = timeouts.orTimeout(late, Duration.ZERO);
         assertThat(checks).hasSize(1);
     }
 }

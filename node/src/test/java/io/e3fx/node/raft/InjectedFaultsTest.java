@@ -84,7 +84,7 @@ final class InjectedFaultsTest {
         MemberId follower = cluster.follower();
         cluster.faults
                 .get(follower)
-                .begin(new Fault(Optional.empty(), BOTH, new Effect.Drop()), Duration.ofMillis(300));
+                .inject(new Fault(Optional.empty(), BOTH, new Effect.Drop()), Duration.ofMillis(300));
         cluster.set(cluster.leader(), "/during", "x");
         cluster.awaitSameState();
     }
@@ -171,6 +171,6 @@ final class InjectedFaultsTest {
     }
 
     private void begin(MemberId id, Fault fault) {
-        assertThat(cluster.faults.get(id).begin(fault, Duration.ofMinutes(1))).isTrue();
+        assertThat(cluster.faults.get(id).inject(fault, Duration.ofMinutes(1))).isTrue();
     }
 }

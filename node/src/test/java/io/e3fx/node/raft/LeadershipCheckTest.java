@@ -35,7 +35,7 @@ class LeadershipCheckTest {
 
         @Override
         public boolean isFrom(MemberId voter, Term reply) {
-            return reply.member().equals(voter) && reply.data().equals(DATA);
+            return reply.member().equals(voter) && reply.dataId().equals(DATA);
         }
 
         @Override

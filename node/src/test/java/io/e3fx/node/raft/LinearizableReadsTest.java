@@ -89,7 +89,7 @@ final class LinearizableReadsTest {
 
     private void partitionAndHeal(MemberId old) {
         Fault fault = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
-        assertThat(cluster.faults.get(old).begin(fault, Duration.ofMinutes(1))).isTrue();
+        assertThat(cluster.faults.get(old).inject(fault, Duration.ofMinutes(1))).isTrue();
         RaftCluster.await("a leader other than " + old, () -> othersFollowAnother(old));
         awaitWrites();
         cluster.faults.get(old).heal();

@@ -75,7 +75,7 @@ class RaftBootstrapTest {
             cluster.stop(wiped);
             delete(folder.resolve(wiped.text()));
             assertThat(cluster.member(leader).applied().state().membership().member(wiped))
-                    .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
+                    .hasValueSatisfying(member -> assertThat(member.dataId()).isEmpty());
             // The leader still reports the wiped member's old data directory ID. So that member's bootstrap would fail
             // if it reached the leader.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())

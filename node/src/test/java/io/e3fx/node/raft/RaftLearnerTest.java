@@ -115,7 +115,7 @@ class RaftLearnerTest {
             List<MemberId> others =
                     cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
             Effect delay = new Effect.Delay(Duration.ofMillis(100));
-            assertThat(faults.begin(
+            assertThat(faults.inject(
                             new Fault(Optional.of(leader), EnumSet.of(Direction.IN), delay), Duration.ofMinutes(1)))
                     .isTrue();
 

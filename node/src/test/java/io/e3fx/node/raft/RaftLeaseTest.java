@@ -153,7 +153,7 @@ class RaftLeaseTest {
     }
 
     private Optional<Duration> left(MemberId through) throws Exception {
-        return cluster.member(through).leases().remaining(LEASE).get(30, TimeUnit.SECONDS);
+        return cluster.member(through).leases().remainingTtl(LEASE).get(30, TimeUnit.SECONDS);
     }
 
     private int keys(MemberId id) {

@@ -68,14 +68,14 @@ class ClientStatsTest {
         call.describe("Watch", () -> RecordedKeys.of(ByteBuffer.allocate(5000), ByteBuffer.allocate(0), false));
         for (int id = 0; id < 2000; id++) {
             call.watchOpened(id);
-            call.holdsLease(id);
+            call.recordLease(id);
         }
         call.watchClosed(1999);
         assertThat(only().number("watchCount")).isEqualTo(1999);
         assertThat(only().texts("leases")).hasSize(ClientActivity.MAX_LEASES);
         assertThat(only().objects("watches"))
                 .hasSize(ClientActivity.MAX_LISTED_WATCHES)
-                .allMatch(watch -> watch.is("partial") && watch.bytes("key").length == RecordedKeys.MAX_KEY_BYTES);
+                .allMatch(watch -> watch.isTrue("partial") && watch.bytes("key").length == RecordedKeys.MAX_KEY_BYTES);
         call.end("", true);
         assertThat(only().number("watchCount")).isZero();
         assertThat(only().objects("watches")).isEmpty();

@@ -64,7 +64,7 @@ final class SelfStatsTest {
         }
 
         Traffic sending = stats.read().sending();
-        assertThat(sending.packagesPerSecond()).isEqualTo(200 / 1.99);
+        assertThat(sending.messagesPerSecond()).isEqualTo(200 / 1.99);
         assertThat(sending.bytesPerSecond()).isEqualTo(2000 / 1.99);
     }
 

@@ -22,7 +22,7 @@ class PeerTlsTest {
                 TlsSettings.Versions.BOTH,
                 Optional.of(new TlsSettings.KeyPair(key.resolveSibling(file), key)));
 
-        X509ExtendedKeyManager keys = PeerTls.open(settings).credentials().keys();
+        X509ExtendedKeyManager keys = PeerTls.open(settings).credentials().keyManager();
 
         assertThat(CommonName.of(keys.getCertificateChain(keys.chooseClientAlias(new String[] {"EC"}, null, null))[0]))
                 .contains(presented);

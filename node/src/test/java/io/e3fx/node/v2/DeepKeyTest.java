@@ -44,7 +44,7 @@ class DeepKeyTest {
         store = next(store.create(deep, value("4"), in(30), NOW));
         KeyChange.Done removal = (KeyChange.Done) store.delete(key("/d"), Deletion.RECURSIVE, NOW);
         assertThat(removal.applied().removedDescendant(deep)).isTrue();
-        assertThat(removal.next().due()).isEmpty();
+        assertThat(removal.next().expiringKeys()).isEmpty();
         return removal.next();
     }
 

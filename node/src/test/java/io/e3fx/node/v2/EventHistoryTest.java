@@ -78,8 +78,8 @@ class EventHistoryTest {
         writes(10);
         long bytes = history().bytes();
 
-        EventHistory same = history().within(bytes);
-        EventHistory nine = history().within(bytes - 1);
+        EventHistory same = history().trimToBytes(bytes);
+        EventHistory nine = history().trimToBytes(bytes - 1);
 
         assertThat(same).isEqualTo(history());
         assertThat(nine.events()).hasSize(9);
@@ -92,7 +92,7 @@ class EventHistoryTest {
     void keepsNewestEventRegardlessOfSize() {
         writes(10);
 
-        EventHistory history = history().within(1);
+        EventHistory history = history().trimToBytes(1);
 
         assertThat(history.events().keySet()).containsExactly(10L);
         assertThat(history.oldestIndex()).isEqualTo(10);
@@ -102,10 +102,10 @@ class EventHistoryTest {
     @Test
     void evictedEventsStayEvicted() {
         writes(10);
-        EventHistory history = history().within(1).withoutEventAt(11).withoutEventAt(12);
+        EventHistory history = history().trimToBytes(1).withoutEventAt(11).withoutEventAt(12);
 
         assertThat(history.oldestIndex()).isEqualTo(10);
-        assertThat(history.within(Long.MAX_VALUE)).isEqualTo(history);
+        assertThat(history.trimToBytes(Long.MAX_VALUE)).isEqualTo(history);
     }
 
     @Test

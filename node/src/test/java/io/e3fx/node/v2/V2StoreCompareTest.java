@@ -72,7 +72,7 @@ class V2StoreCompareTest {
         assertThat(given.node()).isEqualTo(expiring(file("/a", "1", 3, 2), 20));
         assertThat(taken)
                 .isEqualTo(event(COMPARE_AND_SWAP, file("/a", "new", 4, 2), expiring(file("/a", "1", 3, 2), 20)));
-        assertThat(keys.store().due()).isEmpty();
+        assertThat(keys.store().expiringKeys()).isEmpty();
     }
 
     @Test
@@ -129,7 +129,7 @@ class V2StoreCompareTest {
 
         keys.applies(store -> store.compareAndDelete(key("/a"), hasIndex(3), NOW));
 
-        assertThat(keys.store().due()).isEmpty();
+        assertThat(keys.store().expiringKeys()).isEmpty();
     }
 
     @Test

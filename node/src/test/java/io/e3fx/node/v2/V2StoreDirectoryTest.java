@@ -70,7 +70,7 @@ class V2StoreDirectoryTest {
 
         assertThat(event).isEqualTo(event(SET, directory("/a", 2, 2), expiring(file("/a", "1", 1, 1), 50)));
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 2, 2));
-        assertThat(keys.store().due()).isEmpty();
+        assertThat(keys.store().expiringKeys()).isEmpty();
     }
 
     @Test
@@ -90,7 +90,7 @@ class V2StoreDirectoryTest {
         keys.applies(store -> store.update(key("/a"), value(""), NEVER, NOW));
 
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 1, 1));
-        assertThat(keys.store().due()).isEmpty();
+        assertThat(keys.store().expiringKeys()).isEmpty();
     }
 
     @Test
@@ -146,7 +146,7 @@ class V2StoreDirectoryTest {
 
         assertThat(event).isEqualTo(event(DELETE, directory("/a", 4, 1), directory("/a", 1, 1)));
         assertThat(keys.keys()).containsExactly("/ab");
-        assertThat(keys.store().due()).isEmpty();
+        assertThat(keys.store().expiringKeys()).isEmpty();
     }
 
     @Test

@@ -40,7 +40,7 @@ class V2StoreModelTest {
                 write(what);
             }
             assertThat(store.etcdIndex()).as(what).isEqualTo(naive.etcdIndex());
-            assertThat(store.due()).as(what).containsExactlyElementsOf(naive.due());
+            assertThat(store.expiringKeys()).as(what).containsExactlyElementsOf(naive.due());
             assertThat(V2StoreRun.contents(store, now)).as(what).isEqualTo(naive.contents(now));
             assertThat(store.bytes()).as(what).isEqualTo(naive.bytes());
             assertThat(store.files()).as(what).isEqualTo(naive.files());

@@ -35,7 +35,7 @@ final class V2StoreRun {
         assertThat(event.etcdIndex()).isEqualTo(store.etcdIndex() + 1);
         assertThat(done.next().history().events()).containsEntry(event.etcdIndex(), event);
         store = done.next();
-        assertThat(store.due()).isEqualTo(dueInTree(store));
+        assertThat(store.expiringKeys()).isEqualTo(dueInTree(store));
         return event;
     }
 
@@ -57,7 +57,7 @@ final class V2StoreRun {
                 expired.applied().stream().map(KeyChange.Applied::event).toList();
         assertThat(expired.next().etcdIndex()).isEqualTo(store.etcdIndex() + events.size());
         store = expired.next();
-        assertThat(store.due()).isEqualTo(dueInTree(store));
+        assertThat(store.expiringKeys()).isEqualTo(dueInTree(store));
         return events;
     }
 

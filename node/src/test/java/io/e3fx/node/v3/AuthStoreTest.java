@@ -32,10 +32,10 @@ class AuthStoreTest {
     void enablingRequiresRootUserWithRootRole() {
         assertThat(run.rejected(new Enable())).isEqualTo(V3Rejection.ROOT_USER_MISSING);
 
-        run.done(addUser("root"));
+        run.applyAll(addUser("root"));
         assertThat(run.rejected(new Enable())).isEqualTo(V3Rejection.ROOT_ROLE_MISSING);
 
-        run.done(new GrantRole("root", "root"), new Enable(), new Enable());
+        run.applyAll(new GrantRole("root", "root"), new Enable(), new Enable());
         assertThat(run.auth().isEnabled()).isTrue();
     }
 
@@ -44,16 +44,16 @@ class AuthStoreTest {
         run.enabled();
         assertThat(run.auth().revision()).isEqualTo(3);
 
-        run.done(new GrantRole("root", "root"), new Enable());
+        run.applyAll(new GrantRole("root", "root"), new Enable());
         assertThat(run.auth().revision()).isEqualTo(3);
 
-        run.done(new Disable(), new Disable());
+        run.applyAll(new Disable(), new Disable());
         assertThat(run.auth().revision()).isEqualTo(4);
     }
 
     @Test
     void rejectsDuplicateAndEmptyNames() {
-        run.done(addUser("u"), new AddRole("r"));
+        run.applyAll(addUser("u"), new AddRole("r"));
 
         assertThat(run.rejected(addUser("u"))).isEqualTo(V3Rejection.USER_EXISTS);
         assertThat(run.rejected(addUser(""))).isEqualTo(V3Rejection.USER_EMPTY);
@@ -63,7 +63,7 @@ class AuthStoreTest {
 
     @Test
     void rejectsChangesToMissingUsersRolesAndGrants() {
-        run.done(addUser("u"), new AddRole("r"));
+        run.applyAll(addUser("u"), new AddRole("r"));
 
         assertThat(run.rejected(new DeleteUser("x"))).isEqualTo(V3Rejection.USER_NOT_FOUND);
         assertThat(run.rejected(new ChangePassword("x", hash(1)))).isEqualTo(V3Rejection.USER_NOT_FOUND);
@@ -77,7 +77,7 @@ class AuthStoreTest {
 
     @Test
     void grantReplacesPermissionForSameRange() {
-        run.done(
+        run.applyAll(
                 new AddRole("r"),
                 grant("r", READ, range("a", "c")),
                 grant("r", READ, key("a")),
@@ -86,14 +86,14 @@ class AuthStoreTest {
         assertThat(run.auth().role("r").orElseThrow().permissions())
                 .hasToString("{%s=READ, %s=WRITE}", key("a"), range("a", "c"));
 
-        run.done(new RevokePermission("r", range("a", "c")));
+        run.applyAll(new RevokePermission("r", range("a", "c")));
         assertThat(run.auth().role("r").orElseThrow().permissions()).containsOnlyKeys(key("a"));
     }
 
     @Test
     void deletingRoleRevokesItFromUsers() {
-        run.done(addUser("u"), new AddRole("r"), new AddRole("s"));
-        run.done(new GrantRole("u", "r"), new GrantRole("u", "s"), new DeleteRole("r"));
+        run.applyAll(addUser("u"), new AddRole("r"), new AddRole("s"));
+        run.applyAll(new GrantRole("u", "r"), new GrantRole("u", "s"), new DeleteRole("r"));
 
         assertThat(run.auth().user("u").orElseThrow().roles()).containsExactly("s");
     }
@@ -106,12 +106,12 @@ class AuthStoreTest {
         assertThat(run.rejected(new RevokeRole("root", "root"))).isEqualTo(V3Rejection.INVALID_AUTH_MANAGEMENT);
         assertThat(run.rejected(new DeleteRole("root"))).isEqualTo(V3Rejection.INVALID_AUTH_MANAGEMENT);
 
-        run.done(new Disable(), new RevokeRole("root", "root"), new DeleteUser("root"));
+        run.applyAll(new Disable(), new RevokeRole("root", "root"), new DeleteUser("root"));
     }
 
     @Test
     void onlyRootMayAddRoleWhileAuthIsEnabled() {
-        run.enabled().done(addUser("u"));
+        run.enabled().applyAll(addUser("u"));
 
         assertThat(run.rejected(new AddRole("r"), run.caller("u"))).isEqualTo(V3Rejection.PERMISSION_DENIED);
         assertThat(run.rejected(new AddRole("r"), run.caller("unknown"))).isEqualTo(V3Rejection.PERMISSION_DENIED);
@@ -125,12 +125,12 @@ class AuthStoreTest {
 
     @Test
     void rejectsWriteWithStaleAuthRevision() {
-        run.enabled().done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
-        run.done(grant("r", WRITE, key("a")));
+        run.enabled().applyAll(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
+        run.applyAll(grant("r", WRITE, key("a")));
         Caller before = run.caller("u");
         assertThat(run.auth().rejection(before, put("a", "x"), V3Leases.NONE)).isEmpty();
 
-        run.done(new AddRole("s"));
+        run.applyAll(new AddRole("s"));
 
         assertThat(run.auth().rejection(before, put("a", "x"), V3Leases.NONE)).contains(V3Rejection.AUTH_REVISION_OLD);
     }
@@ -138,13 +138,13 @@ class AuthStoreTest {
     @Test
     void loginRequiresCurrentPassword() {
         assertThat(run.rejected(new Login("u", hash(0), "t"))).isEqualTo(V3Rejection.AUTH_NOT_ENABLED);
-        run.enabled().done(addUser("u"), new AddUser("certified", Optional.empty()));
+        run.enabled().applyAll(addUser("u"), new AddUser("certified", Optional.empty()));
         AuthStore before = run.auth();
 
-        run.done(new Login("u", hash(0), "t"));
+        run.applyAll(new Login("u", hash(0), "t"));
         assertThat(run.auth()).as("tokens are not part of the state").isSameAs(before);
 
-        run.done(new ChangePassword("u", hash(1)), new ChangePassword("certified", hash(1)));
+        run.applyAll(new ChangePassword("u", hash(1)), new ChangePassword("certified", hash(1)));
         assertThat(run.rejected(new Login("u", hash(0), "t"))).isEqualTo(V3Rejection.AUTH_FAILED);
         assertThat(run.rejected(new Login("certified", hash(1), "t"))).isEqualTo(V3Rejection.AUTH_FAILED);
     }

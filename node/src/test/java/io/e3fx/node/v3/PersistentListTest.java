@@ -21,7 +21,7 @@ class PersistentListTest {
 
         assertThat(sequence).hasSize(size);
         assertThat(sequence.equals(source)).isTrue();
-        assertThat(sequence.end(element -> element < size / 2)).isEqualTo(size / 2);
+        assertThat(sequence.partitionPoint(element -> element < size / 2)).isEqualTo(size / 2);
     }
 
     @ParameterizedTest

@@ -111,8 +111,8 @@ class RequiredPermissionTest {
         store.done(new LeaseGrant(1, 60));
         store.done(new LeaseGrant(2, 60));
         store.done(txn(put("a", "x", 1), put("b", "x", 1)));
-        V3AuthRun auth = new V3AuthRun().enabled().done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
-        row.permissions().forEach(each -> auth.done(grant("r", each.type(), each.keys())));
+        V3AuthRun auth = new V3AuthRun().enabled().applyAll(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
+        row.permissions().forEach(each -> auth.applyAll(grant("r", each.type(), each.keys())));
 
         Optional<V3Rejection> rejection = auth.auth()
                 .rejection(auth.caller("u"), row.request(), store.store().leases());

@@ -18,7 +18,7 @@ final class V3AuthRun {
     }
 
     /** Applies commands that must succeed. */
-    V3AuthRun done(V3AuthChange... commands) {
+    V3AuthRun applyAll(V3AuthChange... commands) {
         for (V3AuthChange command : commands) {
             AuthStore.Transition transition = auth.apply(command, MEMBER);
             assertThat(transition.rejection()).as("%s", command).isEmpty();
@@ -40,7 +40,7 @@ final class V3AuthRun {
 
     /** Creates the root user with the root role and enables auth. */
     V3AuthRun enabled() {
-        return done(addUser("root"), new V3AuthChange.GrantRole("root", "root"), new V3AuthChange.Enable());
+        return applyAll(addUser("root"), new V3AuthChange.GrantRole("root", "root"), new V3AuthChange.Enable());
     }
 
     /** Returns the user as a caller at the current auth revision. */

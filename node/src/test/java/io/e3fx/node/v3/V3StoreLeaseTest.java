@@ -147,7 +147,7 @@ class V3StoreLeaseTest {
 
     private V3Leases.Run time(long id) {
         V3Leases leases = run.store().leases();
-        return new V3Leases.Run(id, leases.start(leases.byId().get(id)));
+        return new V3Leases.Run(id, leases.startSequence(leases.byId().get(id)));
     }
 
     private Set<ByteString> keysOf(long lease) {

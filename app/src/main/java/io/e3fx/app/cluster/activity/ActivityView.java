@@ -214,7 +214,7 @@ final class ActivityView extends BorderPane {
         ((Polyline) chart.getChildren().getFirst()).getPoints().setAll(points);
         chart.setPrefHeight(CHART_HEIGHT);
         chart.setMaxHeight(CHART_HEIGHT);
-        Nodes.style(chart, "activity-chart", true);
+        Nodes.toggleStyleClass(chart, "activity-chart", true);
         cell.setAccessibleText(ui.text("peak", peak));
     }
 }

@@ -49,7 +49,7 @@ final class AccountFields {
     private final List<CheckBox> roles = new ArrayList<>();
     private final ComboBox<Kind> kind;
     private final ComboBox<Access> access;
-    private final TextField first;
+    private final TextField keyField;
     private final TextField end;
 
     /** Adds the fields that the action needs to the form. */
@@ -61,13 +61,13 @@ final class AccountFields {
         boolean hasRanges = page.session().has(Trait.RANGE_PERMISSIONS);
         kind = ui.choice("keys", hasRanges ? List.of(Kind.values()) : List.of(Kind.PREFIX, Kind.KEY));
         access = ui.choice("may", List.of(Access.READ_WRITE, Access.READ, Access.WRITE));
-        first = Nodes.grow(ui.input("first", ""));
+        keyField = Nodes.grow(ui.input("first", ""));
         end = Nodes.grow(ui.input("end", ui.text("end")));
         ui.id("name", name);
         switch (action) {
             case ENABLE -> {
-                form.paragraph(
-                        ui.text(selection.known().user(Role.ROOT).isPresent() ? "ENABLE.root" : "ENABLE.noRoot"));
+                form.paragraph(ui.text(
+                        selection.accountsOrUnknown().user(Role.ROOT).isPresent() ? "ENABLE.root" : "ENABLE.noRoot"));
                 addNewPassword();
             }
             case SET_PASSWORD -> addNewPassword();
@@ -84,7 +84,7 @@ final class AccountFields {
                 addPermission();
             }
             case GRANT -> {
-                form.focusing(first);
+                form.focusing(keyField);
                 addPermission();
             }
             case REVOKE ->
@@ -96,11 +96,12 @@ final class AccountFields {
             }
             case DISABLE, REMOVE_USER -> {}
         }
-        form.check(() -> read().validate(action, selection.known()).map(violation -> ui.text("wrong." + violation)));
+        form.check(() ->
+                read().validate(action, selection.accountsOrUnknown()).map(violation -> ui.text("wrong." + violation)));
     }
 
     AccountForm read() {
-        Bytes start = Bytes.parse(first.getText());
+        Bytes start = Bytes.parse(keyField.getText());
         Keys keys = switch (kind.getValue()) {
             case KEY -> new Keys.Key(start);
             case PREFIX -> new Keys.Prefix(start);
@@ -138,18 +139,18 @@ final class AccountFields {
 
     /** Adds the prefix field. Its hint names the role to be created, because etcd grants permissions only to roles. */
     private void addPrefix() {
-        first.setPromptText(ui.text("prefix.prompt"));
-        first.setAccessibleText(ui.text("prefix"));
+        keyField.setPromptText(ui.text("prefix.prompt"));
+        keyField.setAccessibleText(ui.text("prefix"));
         Label hint = Nodes.label("", "remark");
         name.textProperty().subscribe(typed -> {
             String user = typed.strip();
             hint.setText(ui.text("prefix.hint", user.length(), AccountForm.ownRole(user, selection)));
         });
-        form.input(ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", first, access), hint));
+        form.input(ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", keyField, access), hint));
     }
 
     private void addRoles(String label, List<String> granted) {
-        for (Role role : selection.known().roles()) {
+        for (Role role : selection.accountsOrUnknown().roles()) {
             CheckBox box = new CheckBox(role.name());
             box.setMnemonicParsing(false);
             box.setSelected(granted.contains(role.name()));
@@ -164,15 +165,16 @@ final class AccountFields {
         KeyspaceSession session = page.session();
         TreePath directory = page.cluster().selectedDirectory();
         if (!directory.isRoot()) {
-            first.setText(directory.toString() + session.access().separator());
+            keyField.setText(directory.toString() + session.access().separator());
         } else if (session.has(Trait.TEXT_PATHS)) {
-            first.setText(directory.toString());
+            keyField.setText(directory.toString());
         }
         kind.setMinWidth(Region.USE_PREF_SIZE);
         kind.valueProperty().subscribe(now -> {
             Nodes.show(end, now == Kind.RANGE);
-            first.setPromptText(now == Kind.PREFIX ? ui.text("keys.all") : "");
+            keyField.setPromptText(now == Kind.PREFIX ? ui.text("keys.all") : "");
         });
-        form.input(ui.text("keys"), Nodes.row("connect-row", kind, first, end)).input(ui.text("may"), access);
+        form.input(ui.text("keys"), Nodes.row("connect-row", kind, keyField, end))
+                .input(ui.text("may"), access);
     }
 }

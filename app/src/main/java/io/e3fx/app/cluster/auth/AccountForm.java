@@ -40,12 +40,14 @@ record AccountForm(String name, String password, String confirmation, Set<String
     }
 
     /** Returns the first validation error, if any. */
-    Optional<Violation> validate(Action action, Accounts now) {
+    Optional<Violation> validate(Action action, Accounts accounts) {
         return switch (action) {
             case ENABLE, SET_PASSWORD -> validatePassword();
-            case SIGN_IN -> validateName().or(this::noPassword);
-            case ADD_USER -> validateName().or(() -> taken(now.user(name))).or(this::validatePassword);
-            case ADD_ROLE -> validateName().or(() -> taken(now.role(name))).or(this::validateKeys);
+            case SIGN_IN -> validateName().or(this::validatePasswordPresent);
+            case ADD_USER ->
+                validateName().or(() -> validateUnique(accounts.user(name))).or(this::validatePassword);
+            case ADD_ROLE ->
+                validateName().or(() -> validateUnique(accounts.role(name))).or(this::validateKeys);
             case GRANT -> validateKeys();
             case DISABLE, SET_ROLES, REMOVE_USER, REVOKE, REMOVE_ROLE -> Optional.empty();
         };
@@ -56,16 +58,16 @@ record AccountForm(String name, String password, String confirmation, Set<String
         return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Violation.NAME);
     }
 
-    private static Optional<Violation> taken(Optional<?> existing) {
+    private static Optional<Violation> validateUnique(Optional<?> existing) {
         return existing.map(_ -> Violation.TAKEN);
     }
 
-    private Optional<Violation> noPassword() {
+    private Optional<Violation> validatePasswordPresent() {
         return password.isEmpty() ? Optional.of(Violation.PASSWORD) : Optional.empty();
     }
 
     private Optional<Violation> validatePassword() {
-        return noPassword()
+        return validatePasswordPresent()
                 .or(() -> password.equals(confirmation) ? Optional.empty() : Optional.of(Violation.DIFFERENT));
     }
 
@@ -83,13 +85,13 @@ record AccountForm(String name, String password, String confirmation, Set<String
         String user = selection.user().map(User::name).orElse("");
         String role = selection.line().map(line -> line.role().name()).orElse("");
         return switch (action) {
-            case ENABLE -> enabling(selection.accounts().orElseThrow(), password);
+            case ENABLE -> enableAuthChanges(selection.accounts().orElseThrow(), password);
             case DISABLE -> List.of(new AccountChange.Disable());
             case SIGN_IN -> List.of();
             case ADD_USER -> {
                 List<AccountChange> changes = new ArrayList<>();
                 changes.add(new AccountChange.AddUser(credentials()));
-                changes.addAll(granting(new User(name, List.of())));
+                changes.addAll(roleChanges(new User(name, List.of())));
                 if (!permission.keys().equals(new Keys.Prefix(Bytes.EMPTY))) {
                     String own = ownRole(name, selection);
                     changes.add(new AccountChange.AddRole(own));
@@ -99,7 +101,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
                 yield changes;
             }
             case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
-            case SET_ROLES -> granting(selection.user().orElseThrow());
+            case SET_ROLES -> roleChanges(selection.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
             case ADD_ROLE ->
                 List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
@@ -122,7 +124,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
     static String ownRole(String user, AccountSelection selection) {
         String role = user + "-role";
         for (int number = 2;
-                selection.known().role(role).isPresent()
+                selection.accountsOrUnknown().role(role).isPresent()
                         || !selection.usersOf(role).isEmpty();
                 number++) {
             role = user + "-role-" + number;
@@ -134,7 +136,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
         return new Credentials(name, password);
     }
 
-    private List<AccountChange> granting(User user) {
+    private List<AccountChange> roleChanges(User user) {
         List<AccountChange> changes = new ArrayList<>();
         for (String role : user.roles()) {
             if (!roles.contains(role)) {
@@ -152,12 +154,12 @@ record AccountForm(String name, String password, String confirmation, Set<String
     /**
      * Returns the changes that enable authentication. That needs a root user with the root role and a known password.
      */
-    static List<AccountChange> enabling(Accounts now, String password) {
+    static List<AccountChange> enableAuthChanges(Accounts accounts, String password) {
         Credentials root = new Credentials(Role.ROOT, password);
-        Optional<User> user = now.user(Role.ROOT);
+        Optional<User> user = accounts.user(Role.ROOT);
         List<AccountChange> changes = new ArrayList<>();
         changes.add(user.isPresent() ? new AccountChange.SetPassword(root) : new AccountChange.AddUser(root));
-        if (now.role(Role.ROOT).isEmpty()) {
+        if (accounts.role(Role.ROOT).isEmpty()) {
             changes.add(new AccountChange.AddRole(Role.ROOT));
         }
         if (user.filter(existing -> existing.roles().contains(Role.ROOT)).isEmpty()) {

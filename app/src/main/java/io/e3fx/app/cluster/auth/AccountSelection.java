@@ -41,12 +41,12 @@ record AccountSelection(
         }
     }
 
-    Accounts known() {
+    Accounts accountsOrUnknown() {
         return accounts.orElse(Accounts.UNKNOWN);
     }
 
     List<String> usersOf(String role) {
-        return known().users().stream()
+        return accountsOrUnknown().users().stream()
                 .filter(one -> one.roles().contains(role))
                 .map(User::name)
                 .toList();

@@ -48,7 +48,7 @@ public final class AccountsTool implements Tool {
     private AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
         this.accounts = accounts;
-        poll = new Poll<>(page.context().background(), _ -> pause(), () -> accounts::read);
+        poll = new Poll<>(page.context().background(), _ -> pollInterval(), () -> accounts::read);
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class AccountsTool implements Tool {
         view = Optional.of(new AccountsView(page, poll, accounts.user(), this::start));
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
         commands.on(OPEN, () -> panes.open(ID));
-        panes.onLink(Link.SignIn.class, _ -> ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
+        panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
         page.scope().add(poll::close);
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
@@ -77,7 +77,7 @@ public final class AccountsTool implements Tool {
      * Returns the pause between polls: one second per user and role, because reading each costs a Raft entry, but at
      * least {@link #MIN_POLL_SECONDS}.
      */
-    private Duration pause() {
+    private Duration pollInterval() {
         Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
         int count = last.users().size() + last.roles().size();
         return Duration.ofSeconds(Math.max(MIN_POLL_SECONDS, count));
@@ -85,14 +85,14 @@ public final class AccountsTool implements Tool {
 
     private void start(Action action, AccountSelection selection) {
         if (action == Action.SIGN_IN) {
-            ask(action, selection);
+            showForm(action, selection);
         } else {
             String title = page.text("accounts." + action + ".title", action.targetName(selection));
-            page.safeguard().confirmIfProduction(title, () -> ask(action, selection));
+            page.safeguard().confirmIfProduction(title, () -> showForm(action, selection));
         }
     }
 
-    private void ask(Action action, AccountSelection selection) {
+    private void showForm(Action action, AccountSelection selection) {
         Form form = page.form(
                 action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
         if (action.isRemoval()) {
@@ -126,7 +126,7 @@ public final class AccountsTool implements Tool {
     private boolean send(Action action, AccountSelection selection, AccountForm input)
             throws EtcdException, InterruptedException {
         if (action == Action.SIGN_IN) {
-            ClusterAccounts.checkLogin(as(input.credentials(), selection));
+            ClusterAccounts.checkLogin(connectionAs(input.credentials(), selection));
         }
         accounts.apply(input.changes(action, selection));
         return true;
@@ -137,13 +137,13 @@ public final class AccountsTool implements Tool {
         boolean isOwnPassword =
                 action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
-            page.host().reopen(as(form.credentials(), selection), AppCommand.REFRESH);
+            page.host().reopen(connectionAs(form.credentials(), selection), AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
-            page.host().open(as(form.credentials(), selection));
+            page.host().open(connectionAs(form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // The cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
-            page.host().reopen(as(new Credentials(user, form.password()), selection), OPEN);
+            page.host().reopen(connectionAs(new Credentials(user, form.password()), selection), OPEN);
         } else {
             page.host().toast(page.text("accounts." + action + ".done", name));
             poll.refresh(() -> view.orElseThrow().showCreated(action, name));
@@ -151,7 +151,7 @@ public final class AccountsTool implements Tool {
     }
 
     /** Returns the connection settings for accessing the cluster as the given user. */
-    private ConnectionSettings as(Credentials who, AccountSelection selection) {
-        return page.session().access().as(who, selection.known());
+    private ConnectionSettings connectionAs(Credentials who, AccountSelection selection) {
+        return page.session().access().withCredentials(who, selection.accountsOrUnknown());
     }
 }

@@ -59,7 +59,7 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
                     return new MemberAdmin(one, ClientLimits.defaults()).client();
                 }
             }
-            return new AdminClient(endpoint, access.anyCluster());
+            return new AdminClient(endpoint, access.optionsForAnyCluster());
         };
         return ObservedClients.read(all, admin, page.context().clock());
     }

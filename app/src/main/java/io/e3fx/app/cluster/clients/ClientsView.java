@@ -107,7 +107,7 @@ final class ClientsView extends BorderPane {
         }
         detail("watches", this::watches).column("keys", 400, keys -> keys);
         detail("leases", ClientReport::leases)
-                .column("lease", 400, id -> Lease.name(id))
+                .column("lease", 400, id -> Lease.hexId(id))
                 .onOpen(openLease);
     }
 

@@ -100,7 +100,7 @@ public final class HealthViewModel {
     /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
         Instant now = clock.instant();
-        history = history.after(cluster, now);
+        history = history.withObservation(cluster, now);
         Map<String, MemberFacts> facts = new HashMap<>();
         cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
         List<Finding> observed = new Observations(

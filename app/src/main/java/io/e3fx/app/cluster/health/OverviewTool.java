@@ -63,10 +63,10 @@ public final class OverviewTool implements Tool {
             if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {
                 return table.remedies(member, cause);
             }
-            if (!changeable(text.finding()).isEmpty()) {
+            if (!membersToReconfigure(text.finding()).isEmpty()) {
                 return List.of(membership.menu(() -> health.findingsProperty().get().stream()
                         .filter(now -> now.cause().equals(text.cause()))
-                        .flatMap(now -> changeable(now.finding()).stream())
+                        .flatMap(now -> membersToReconfigure(now.finding()).stream())
                         .toList()));
             }
             return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
@@ -91,7 +91,7 @@ public final class OverviewTool implements Tool {
     }
 
     /** Returns the finding's members if a membership change could resolve it; otherwise an empty list. */
-    private static List<String> changeable(Finding finding) {
+    private static List<String> membersToReconfigure(Finding finding) {
         return switch (finding) {
             case Finding.Down down -> down.members();
             case Finding.Unresponsive unresponsive -> unresponsive.members();

@@ -90,7 +90,7 @@ final class OverviewView extends BorderPane {
         String text = findings.isEmpty() ? "health.healthy" : "health.noProblems";
         verdict.setText(texts.get(text));
         explanation.setText(texts.get(text + ".sentence"));
-        Nodes.style(summary, "healthy", findings.isEmpty());
+        Nodes.toggleStyleClass(summary, "healthy", findings.isEmpty());
         Nodes.show(summary, findings.stream().allMatch(FindingText::isMinorGap));
     }
 }

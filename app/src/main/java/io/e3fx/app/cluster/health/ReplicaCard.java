@@ -31,7 +31,7 @@ final class ReplicaCard extends VBox {
     private final PageContext context;
     private final Texts texts;
     private final IconView icon = new IconView(Icon.CHECK);
-    private final Label verdict = Nodes.rigid(Nodes.label("", "verdict"));
+    private final Label verdict = Nodes.unshrinkable(Nodes.label("", "verdict"));
     private final Label modRevision = Nodes.label("", "stat-value");
     private final Label storeRevision = Nodes.label("", "stat-value");
     private final Label size = Nodes.label("", "stat-value");
@@ -62,7 +62,7 @@ final class ReplicaCard extends VBox {
     void show(Column column) {
         Read read = column.read();
         for (Verdict each : Verdict.values()) {
-            Nodes.style(this, "replica-" + each.name().toLowerCase(Locale.ROOT), each == column.verdict());
+            Nodes.toggleStyleClass(this, "replica-" + each.name().toLowerCase(Locale.ROOT), each == column.verdict());
         }
         verdict.setText(texts.get("replica." + column.verdict()));
         icon.show(

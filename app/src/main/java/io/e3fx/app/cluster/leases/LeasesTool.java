@@ -73,7 +73,7 @@ public final class LeasesTool implements Tool {
         }
         List<TreePath> paths =
                 lease.keys().stream().map(page.session().access()::path).toList();
-        Form form = page.form(Icon.DELETE, "revoke", lease.name(), lease.keyCount());
+        Form form = page.form(Icon.DELETE, "revoke", lease.hexId(), lease.keyCount());
         form.destructive().paragraph(page.text(message, lease.keyCount()));
         if (lease.keyCount() > 0) {
             ListView<String> keys = page.controls(ID).named("column.attached", new ListView<>(), "revoked-keys");
@@ -85,7 +85,7 @@ public final class LeasesTool implements Tool {
             form.add(keys);
         }
         Runnable revoke = () -> page.safeguard().beforeChanging(paths, () -> revoke(model, lease));
-        String title = page.text("revoke.title", lease.name());
+        String title = page.text("revoke.title", lease.hexId());
         form.confirm(lease.keyCount() > 1 ? () -> page.safeguard().confirmIfProduction(title, revoke) : revoke);
     }
 
@@ -94,12 +94,12 @@ public final class LeasesTool implements Tool {
                 lease,
                 changed -> changed.ifPresentOrElse(
                         current -> confirmRevoke(model, current, "revoke.changed"),
-                        () -> page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount()))),
+                        () -> page.host().toast(page.text("revoke.done", lease.hexId(), lease.keyCount()))),
                 failure -> page.host().warn(page.describe(failure)));
     }
 
     private void keepAliveStopped(long id, Optional<EtcdException> reason) {
         String why = reason.map(page::describe).orElseGet(() -> page.text("leases.ended.gone"));
-        page.host().warn(page.text("leases.ended", Lease.name(id), why));
+        page.host().warn(page.text("leases.ended", Lease.hexId(id), why));
     }
 }

@@ -66,11 +66,11 @@ final class LeasesView extends BorderPane {
         filter = ui.filter("filter");
         summary = Nodes.label("", "remark");
         note = ui.label("note", "remark", "page-note");
-        table = ui.<Lease>table("table", "title").identifiedBy(Lease::id).column("id", 170, Lease::name);
+        table = ui.<Lease>table("table", "title").identifiedBy(Lease::id).column("id", 170, Lease::hexId);
         if (isLive) {
             table.column("left", 200, this::timeLeft, this::drawTimeLeft);
         }
-        table.column("granted", 130, lease -> Durations.text(lease.granted()))
+        table.column("granted", 130, lease -> Durations.text(lease.grantedTtl()))
                 .column("keys", 70, lease -> Texts.number(lease.keyCount()))
                 .column("attached", 220, this::preview);
         setTop(header());
@@ -109,25 +109,25 @@ final class LeasesView extends BorderPane {
 
     private VBox header() {
         Label problem = ui.label("problem", "field-problem", "page-note");
-        TextField time = ui.input("time", page.text("ttl.prompt"), Styles.SMALL);
-        Button grant = ui.button("grant", Icon.ADD, () -> grant(time, problem), Styles.ACCENT);
-        Nodes.onKey(time, KeyCode.ENTER, grant::fire);
-        time.setPrefColumnCount(10);
-        time.disableProperty().bind(page.availability().denied(Need.PUT));
-        grant.disableProperty().bind(time.disableProperty().or(isGranting));
-        List.of(time, grant).forEach(control -> Nodes.show(control, isLive));
-        return new VBox(new PageHeader(ui.text("title"), summary, filter, time, grant), problem);
+        TextField ttlField = ui.input("time", page.text("ttl.prompt"), Styles.SMALL);
+        Button grant = ui.button("grant", Icon.ADD, () -> grant(ttlField, problem), Styles.ACCENT);
+        Nodes.onKey(ttlField, KeyCode.ENTER, grant::fire);
+        ttlField.setPrefColumnCount(10);
+        ttlField.disableProperty().bind(page.availability().denied(Need.PUT));
+        grant.disableProperty().bind(ttlField.disableProperty().or(isGranting));
+        List.of(ttlField, grant).forEach(control -> Nodes.show(control, isLive));
+        return new VBox(new PageHeader(ui.text("title"), summary, filter, ttlField, grant), problem);
     }
 
-    private void grant(TextField time, Label problem) {
-        Optional<Duration> typed = TtlText.parse(time.getText());
+    private void grant(TextField ttlField, Label problem) {
+        Optional<Duration> typed = TtlText.parse(ttlField.getText());
         problem.setText(typed.isPresent() ? "" : page.text("ttl.wrong"));
         isGranting.set(typed.isPresent());
         typed.ifPresent(ttl -> model.grant(
                 ttl,
                 id -> {
                     isGranting.set(false);
-                    time.clear();
+                    ttlField.clear();
                     select(id);
                 },
                 failure -> {
@@ -157,7 +157,7 @@ final class LeasesView extends BorderPane {
         List.of(keep, revoke).forEach(control -> Nodes.show(control, isLive));
         Runnable show = () -> {
             Optional<Lease> lease = table.selected();
-            title.setText(lease.map(one -> ui.text("selected", one.name())).orElse(ui.text("column.id")));
+            title.setText(lease.map(one -> ui.text("selected", one.hexId())).orElse(ui.text("column.id")));
             keep.setSelected(lease.filter(this::isKeptAlive).isPresent());
             keys.setRows(lease.map(one -> paths(one).toList()).orElse(List.of()));
             keys.empty().display(Icon.KEY, "", ui.text(lease.isPresent() ? "keys.none" : "select"));
@@ -167,7 +167,7 @@ final class LeasesView extends BorderPane {
     }
 
     private void copy(Lease lease) {
-        page.host().copy(lease.name(), ui.text("column.id"));
+        page.host().copy(lease.hexId(), ui.text("column.id"));
     }
 
     private void show() {
@@ -197,7 +197,7 @@ final class LeasesView extends BorderPane {
 
     private boolean matchesFilter(Lease lease) {
         String text = filter.getText().strip();
-        return lease.name().contains(text)
+        return lease.hexId().contains(text)
                 || paths(lease).anyMatch(key -> key.toString().contains(text));
     }
 
@@ -216,9 +216,9 @@ final class LeasesView extends BorderPane {
     private void drawTimeLeft(Labeled cell, Lease lease) {
         ProgressBar bar = (ProgressBar) cell.getProperties().computeIfAbsent("bar", _ -> new ProgressBar(0));
         double share = (double) remaining(lease).toSeconds()
-                / Math.max(1, lease.granted().toSeconds());
+                / Math.max(1, lease.grantedTtl().toSeconds());
         bar.setProgress(isKeptAlive(lease) ? 1 : Math.clamp(share, 0, 1));
-        Nodes.style(cell, "lease-left", true);
+        Nodes.toggleStyleClass(cell, "lease-left", true);
         cell.setGraphic(bar);
     }
 

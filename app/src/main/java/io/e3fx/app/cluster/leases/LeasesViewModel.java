@@ -47,7 +47,7 @@ final class LeasesViewModel implements AutoCloseable {
         this.leases = leases;
         this.background = background;
         this.keepAliveStopped = keepAliveStopped;
-        poll = new Poll<>(background, this::pause, () -> leases::list);
+        poll = new Poll<>(background, this::pollInterval, () -> leases::list);
     }
 
     Poll<ClusterLeases.Listed> poll() {
@@ -59,8 +59,8 @@ final class LeasesViewModel implements AutoCloseable {
         return keptAlive;
     }
 
-    void grant(Duration time, Consumer<Long> done, Consumer<EtcdException> failed) {
-        var _ = background.request(() -> leases.grant(time), done, failed);
+    void grant(Duration ttl, Consumer<Long> done, Consumer<EtcdException> failed) {
+        var _ = background.request(() -> leases.grant(ttl), done, failed);
     }
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
@@ -134,9 +134,9 @@ final class LeasesViewModel implements AutoCloseable {
     }
 
     /** Returns the pause until the next poll. It is shorter near a lease's expiry, so that a renewal is noticed. */
-    private Duration pause(Duration taken) {
+    private Duration pollInterval(Duration elapsed) {
         Instant end = background.scheduler().instant();
-        Duration rest = max(MIN_POLL_INTERVAL, taken.multipliedBy(IDLE_FACTOR));
+        Duration rest = max(MIN_POLL_INTERVAL, elapsed.multipliedBy(IDLE_FACTOR));
         Duration soonest = leases().stream()
                 .map(lease -> Duration.between(end, lease.expiration()).dividedBy(2))
                 .min(Duration::compareTo)

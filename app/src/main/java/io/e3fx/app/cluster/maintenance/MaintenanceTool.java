@@ -114,7 +114,7 @@ public final class MaintenanceTool {
             case CHECK -> () -> model.checkConsistency(compared);
         };
         if (action == Action.DEFRAGMENT || action == Action.DISARM) {
-            form.cautious();
+            form.focusingCancel();
         }
         Runnable start = () -> {
             // Showing the progress also moves the focus off the button. Otherwise, disabling the button would focus the
@@ -130,24 +130,24 @@ public final class MaintenanceTool {
     }
 
     private Runnable reclaim(Form form) {
-        long revision = model.newestIndex();
+        long revision = model.latestRevision();
         for (String step : List.of("compact", "defragment", "disarm")) {
             form.paragraph(ui.text("RECLAIM.step." + step, Texts.number(revision)));
         }
         if (page.cluster().kubernetesGuard().state() == KubernetesGuard.State.GUARDING) {
             form.paragraph(ui.text("RECLAIM.kubernetes"));
         }
-        form.destructive().possibleIf(model.members().missingVoters().isEmpty());
+        form.destructive().enabledIf(model.members().missingVoters().isEmpty());
         return () -> model.reclaim(revision);
     }
 
     private Runnable compact(Form form) {
-        TextField typed = ui.id("typed", new TextField(Long.toString(model.newestIndex())));
+        TextField typed = ui.id("typed", new TextField(Long.toString(model.latestRevision())));
         form.destructive()
                 .input(ui.text("COMPACT.field", typed.getText()), typed)
-                .check(() -> revision(typed) > 0 && revision(typed) <= model.newestIndex()
+                .check(() -> revision(typed) > 0 && revision(typed) <= model.latestRevision()
                         ? Optional.empty()
-                        : Optional.of(ui.text("COMPACT.wrong", Long.toString(model.newestIndex()))));
+                        : Optional.of(ui.text("COMPACT.wrong", Long.toString(model.latestRevision()))));
         return () -> model.compact(revision(typed));
     }
 
@@ -162,13 +162,13 @@ public final class MaintenanceTool {
     private Runnable snapshot(Form form) {
         LocalDate today = LocalDate.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
         PathField file = new PathField("maintenance-typed", ui.texts());
-        file.typed()
+        file.textField()
                 .setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db")
                         .toString());
         file.addChooser("connect.choose", () -> file.saveFile(page.host().window()));
         form.input(ui.text("SNAPSHOT.field"), file)
-                .focusing(file.typed())
-                .require(file.typed(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"));
+                .focusing(file.textField())
+                .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"));
         return () -> model.snapshot(file.path().orElseThrow());
     }
 

@@ -78,7 +78,7 @@ public final class MaintenanceView extends VBox {
         state.setText(
                 progress.map(this::describe).orElse(model.outcomeProperty().get()));
         progress.ifPresent(now -> {
-            bar.setProgress(now.share());
+            bar.setProgress(now.fraction());
             cancel.setDisable(now.isCancelling());
         });
     }

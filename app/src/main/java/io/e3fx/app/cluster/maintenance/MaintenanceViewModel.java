@@ -57,10 +57,10 @@ final class MaintenanceViewModel {
      * The progress of the running operation. Immutable.
      *
      * @param member the member being processed; empty if unknown
-     * @param share the completed fraction, from 0 to 1
+     * @param fraction the completed fraction, from 0 to 1
      * @param isCancelling whether cancellation was requested
      */
-    record Progress(Action action, String member, double share, boolean isCancelling) {}
+    record Progress(Action action, String member, double fraction, boolean isCancelling) {}
 
     private interface Operation {
         Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
@@ -110,7 +110,9 @@ final class MaintenanceViewModel {
         }
         return switch (action) {
             case RECLAIM ->
-                newestIndex() > 0 && !members().isDenied() && !members().ready().isEmpty();
+                latestRevision() > 0
+                        && !members().isDenied()
+                        && !members().ready().isEmpty();
             case COMPACT, DEFRAGMENT, CHECK ->
                 members().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
@@ -160,21 +162,21 @@ final class MaintenanceViewModel {
                 .map(member -> texts.get(
                         "maintenance.skipped.member",
                         member.name(),
-                        MemberAppearance.of(member, texts).word()))
+                        MemberAppearance.of(member, texts).label()))
                 .collect(Collectors.joining(", "));
     }
 
     /** The latest revision, which is the upper limit for compaction. */
-    long newestIndex() {
+    long latestRevision() {
         return cluster.get().etcdIndex().orElse(0);
     }
 
     /** Discards the key history before the given revision. */
-    void compact(long index) {
+    void compact(long compactRevision) {
         start(
                 Action.COMPACT,
-                _ -> maintenance.compact(index),
-                () -> texts.get("maintenance.COMPACT.done", Texts.number(index)));
+                _ -> maintenance.compact(compactRevision),
+                () -> texts.get("maintenance.COMPACT.done", Texts.number(compactRevision)));
     }
 
     /** Compacts to this revision, defragments each member and disarms NOSPACE. */
@@ -239,7 +241,7 @@ final class MaintenanceViewModel {
     /** Cancels the operation after its current step. */
     void cancel() {
         isCancelled = true;
-        progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
+        progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.fraction(), true)));
     }
 
     /**
@@ -355,8 +357,8 @@ final class MaintenanceViewModel {
         }
 
         @Override
-        public void at(String member, double share) {
-            updates.add(new Progress(action, member, share, isCancelled));
+        public void onProgress(String member, double fraction) {
+            updates.add(new Progress(action, member, fraction, isCancelled));
         }
     }
 }

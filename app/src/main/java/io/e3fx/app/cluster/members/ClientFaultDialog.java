@@ -32,7 +32,7 @@ record ClientFaultDialog(Page page, Consumer<ClusterCommand> send) {
         kind.setValue(Kind.LOSE_RESPONSES);
         kind.valueProperty().subscribe(now -> {
             effect.setText(ui.text(now.name() + ".remark"));
-            time.setDisable(!now.lasts());
+            time.setDisable(!now.hasDuration());
             delay.setDisable(now != Kind.DELAY);
             prefix.setDisable(!now.takesPrefix());
             lease.setDisable(now != Kind.EXPIRE_LEASES);

@@ -57,8 +57,8 @@ public record InjectedFault(
     }
 
     /** Whether the fault has a duration, as opposed to being a one-time event. */
-    public boolean lasts() {
-        return client.map(fault -> fault.kind().lasts()).orElse(true);
+    public boolean hasDuration() {
+        return client.map(fault -> fault.kind().hasDuration()).orElse(true);
     }
 
     /** Whether this fault cuts the member off from all its peers. */

@@ -27,7 +27,7 @@ record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
 
     void show(MemberLink link, String from, String to, Texts texts, Instant now) {
         for (MemberLink.State state : MemberLink.State.values()) {
-            Nodes.style(curve, state.name().toLowerCase(Locale.ROOT), state == link.state());
+            Nodes.toggleStyleClass(curve, state.name().toLowerCase(Locale.ROOT), state == link.state());
         }
         badge.show(
                 link.fault().filter(fault -> !fault.peerIds().isEmpty()).stream()
@@ -36,7 +36,7 @@ record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
         String lag = link.lag().isPresent() ? texts.get("link.lag", link.lag().getAsLong()) : "";
         label.setText(link.fault().map(fault -> FaultBadge.name(fault, texts)).orElse(lag));
         label.setAccessibleText(texts.get("link.accessible", from, to, label.getText()));
-        Nodes.style(label, "faulty", link.fault().isPresent());
+        Nodes.toggleStyleClass(label, "faulty", link.fault().isPresent());
         Nodes.show(label, !badge.isVisible() && !label.getText().isEmpty());
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import javafx.scene.Node;
 
 /** The icon, text and colour for a member's role or state. */
-public record MemberAppearance(Icon icon, String word, String styleClass) {
+public record MemberAppearance(Icon icon, String label, String styleClass) {
 
     private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "neutral", "degraded", "down");
 
@@ -64,11 +64,11 @@ public record MemberAppearance(Icon icon, String word, String styleClass) {
                 Icon.DOWN,
                 card.isProcess(ProcessState.Running.class)
                         ? texts.get("role.silent")
-                        : downWord(card.member(), texts, now),
+                        : downLabel(card.member(), texts, now),
                 "down");
     }
 
-    private static String downWord(ObservedMember member, Texts texts, Instant now) {
+    private static String downLabel(ObservedMember member, Texts texts, Instant now) {
         return member.downSince()
                 .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, now))))
                 .orElseGet(() -> texts.get("role.down"));
@@ -81,7 +81,7 @@ public record MemberAppearance(Icon icon, String word, String styleClass) {
 
     /** Adds this appearance's style class to the node, and removes the style classes of other appearances. */
     void style(Node node) {
-        Nodes.style(node, "member-state", true);
-        STYLE_CLASSES.forEach(name -> Nodes.style(node, name, name.equals(styleClass)));
+        Nodes.toggleStyleClass(node, "member-state", true);
+        STYLE_CLASSES.forEach(name -> Nodes.toggleStyleClass(node, name, name.equals(styleClass)));
     }
 }

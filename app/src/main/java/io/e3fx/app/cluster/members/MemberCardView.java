@@ -30,7 +30,7 @@ final class MemberCardView extends VBox {
     private final IconView icon = new IconView(Icon.MORE);
     private final StackPane glyph = new StackPane(icon);
     private final Label name = Nodes.label("", "member-name");
-    private final Label role = Nodes.rigid(Nodes.label("", "role"));
+    private final Label role = Nodes.unshrinkable(Nodes.label("", "role"));
     private final Label url = Nodes.label("", "member-url");
     private final Button copy;
     private final Button start;
@@ -100,7 +100,7 @@ final class MemberCardView extends VBox {
         MemberAppearance appearance = MemberAppearance.of(card, texts, clock.instant());
         appearance.style(this);
         icon.show(appearance.icon());
-        role.setText(appearance.word());
+        role.setText(appearance.label());
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
         copy.setDisable(member.clientUrl().isEmpty());
 
@@ -110,7 +110,7 @@ final class MemberCardView extends VBox {
         Nodes.show(failure, card.failure().isPresent());
 
         showButtons(card, !injected.isEmpty());
-        setAccessibleText(texts.get("member.accessible", memberName, appearance.word(), url.getText()));
+        setAccessibleText(texts.get("member.accessible", memberName, appearance.label(), url.getText()));
     }
 
     private void showButtons(MembersViewModel.Card card, boolean hasFault) {

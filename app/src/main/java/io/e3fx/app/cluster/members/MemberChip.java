@@ -41,9 +41,9 @@ final class MemberChip extends Button {
     void show(MemberAppearance appearance, boolean isCompact, Texts texts) {
         appearance.style(this);
         icon.show(appearance.icon());
-        role.setText(appearance.word());
+        role.setText(appearance.label());
         // An unhealthy member shows its state as text even in compact mode.
         Nodes.show(role, !isCompact || !appearance.isHealthy());
-        setAccessibleText(texts.get("members.chip", member, appearance.word()));
+        setAccessibleText(texts.get("members.chip", member, appearance.label()));
     }
 }

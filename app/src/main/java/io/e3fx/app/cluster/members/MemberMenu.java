@@ -42,7 +42,7 @@ final class MemberMenu extends MenuButton {
         // Open to the side. A menu that fits neither below nor above would cover the button, and a double click would
         // then run an item.
         setPopupSide(Side.RIGHT);
-        setOnShowing(_ -> list());
+        setOnShowing(_ -> populateItems());
     }
 
     /**
@@ -59,7 +59,7 @@ final class MemberMenu extends MenuButton {
         return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
-    private void list() {
+    private void populateItems() {
         itemUpdates.clear();
         getItems().setAll(possible.stream().map(this::item).toList());
         itemUpdates.forEach(Runnable::run);

@@ -24,9 +24,9 @@ record MemberRow(
     /** Returns the role text. For a learner, the text says "learner" even while the member is unavailable. */
     String role() {
         String learner = texts.get("role.learner");
-        return member.isLearner() && !appearance.word().equals(learner)
-                ? learner + " \u00b7 " + appearance.word()
-                : appearance.word();
+        return member.isLearner() && !appearance.label().equals(learner)
+                ? learner + " \u00b7 " + appearance.label()
+                : appearance.label();
     }
 
     String version() {

@@ -110,7 +110,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                 cluster.upCount(),
                 cluster.members().size()));
         Nodes.show(quorum, isKnown && (chipWidth >= COMPACT_CHIP_WIDTH || !cluster.hasQuorum()));
-        Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
+        Nodes.toggleStyleClass(quorum, "bad", isKnown && !cluster.hasQuorum());
         show(term, "members.term", cluster.raftTerm());
         show(raftIndex, "members.raftIndex", chipWidth < MIN_CHIP_WIDTH ? OptionalLong.empty() : cluster.raftIndex());
         long watched = watchedRevision.getAsLong();
@@ -148,6 +148,6 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     }
 
     private static Label fact() {
-        return Nodes.rigid(Nodes.label("", "fact"));
+        return Nodes.unshrinkable(Nodes.label("", "fact"));
     }
 }

@@ -70,12 +70,12 @@ public final class MembersView extends VBox {
                 .addAll(
                         Nodes.row(
                                 "members-title",
-                                Nodes.rigid(Nodes.label(ui.text("title"), "section-title")),
+                                Nodes.unshrinkable(Nodes.label(ui.text("title"), "section-title")),
                                 Nodes.spacer(),
                                 membership.buttons(table.selectedProperty().map(row -> row.map(MemberRow::member))),
                                 addDenial,
-                                Nodes.rigid(add),
-                                Nodes.rigid(stopAll)),
+                                Nodes.unshrinkable(add),
+                                Nodes.unshrinkable(stopAll)),
                         table);
         Ticker ticker = new Ticker(clock, Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
@@ -150,8 +150,8 @@ public final class MembersView extends VBox {
     private static void decorateUsage(Labeled cell, MemberRow row) {
         row.usage().ifPresent(share -> {
             ProgressBar bar = new ProgressBar(Math.min(1, share));
-            Nodes.style(bar, "near-quota", share >= MemberFacts.QUOTA_WARNING);
-            Nodes.style(bar, "at-quota", share >= MemberFacts.QUOTA_CRITICAL);
+            Nodes.toggleStyleClass(bar, "near-quota", share >= MemberFacts.QUOTA_WARNING);
+            Nodes.toggleStyleClass(bar, "at-quota", share >= MemberFacts.QUOTA_CRITICAL);
             cell.setGraphic(bar);
         });
     }

@@ -99,7 +99,7 @@ public final class MembersViewModel {
 
     /** Applies the newest of the given poll results. */
     public void accept(List<ObservedCluster> views) {
-        faults.set(actions.faults().stream().filter(InjectedFault::lasts).toList());
+        faults.set(actions.faults().stream().filter(InjectedFault::hasDuration).toList());
         ObservedCluster seen = views.getLast();
         ObservedCluster newest = new ObservedCluster(
                         seen.members().stream().map(this::withLocalName).toList(), seen.failure())

@@ -55,7 +55,7 @@ public final class MembershipActions {
     private final Controls ui;
     private final MembersViewModel model;
     private final JoinFlags flags;
-    private final Set<String> moved = new HashSet<>();
+    private final Set<String> updatedMemberIds = new HashSet<>();
     private final ObservableValue<Boolean> isRemote;
     private final ObservableValue<Optional<String>> denial;
 
@@ -72,7 +72,7 @@ public final class MembershipActions {
                         model.clusterProperty(),
                         cluster -> cluster.members().stream()
                                 .filter(member -> member.observedState() == ObservedMember.ObservedState.DOWN)
-                                .forEach(member -> moved.remove(member.id())));
+                                .forEach(member -> updatedMemberIds.remove(member.id())));
         denial = page.availability()
                 .denial(Need.MAINTAIN)
                 .map(reason -> page.session().membership().isPresent() ? reason : Optional.of(ui.text("v2")));
@@ -138,7 +138,7 @@ public final class MembershipActions {
                                     each.isLearner()))
                             .toList());
         } else if (page.safeguard().allows(Need.MAINTAIN)) {
-            new MembershipDialog(page, action, member, model.clusterProperty(), flags, moved).show();
+            new MembershipDialog(page, action, member, model.clusterProperty(), flags, updatedMemberIds).show();
         }
     }
 }

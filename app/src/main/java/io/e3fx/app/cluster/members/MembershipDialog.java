@@ -38,7 +38,7 @@ final class MembershipDialog extends RequestDialog {
     private final Optional<ObservedMember> member;
     private final ObservableValue<ObservedCluster> cluster;
     private final JoinFlags flags;
-    private final Set<String> moved;
+    private final Set<String> updatedMemberIds;
     private final TextField name;
     private final TextField urls;
     private final CheckBox learner;
@@ -54,7 +54,7 @@ final class MembershipDialog extends RequestDialog {
             Optional<ObservedMember> member,
             ObservableValue<ObservedCluster> cluster,
             JoinFlags flags,
-            Set<String> moved) {
+            Set<String> updatedMemberIds) {
         super(
                 page.host().window(),
                 kind.icon,
@@ -66,7 +66,7 @@ final class MembershipDialog extends RequestDialog {
         this.member = member;
         this.cluster = cluster;
         this.flags = flags;
-        this.moved = moved;
+        this.updatedMemberIds = updatedMemberIds;
         ui = page.controls("membership");
         name = new TextField(member.map(ObservedMember::name).orElse(""));
         urls = new TextField(
@@ -140,7 +140,7 @@ final class MembershipDialog extends RequestDialog {
             case REMOVE -> new MemberChange.Remove(id);
             case FLAGS -> throw new IllegalStateException("not a change");
         };
-        return new MembershipPlan(change, cluster.getValue(), Set.copyOf(moved), Set.of());
+        return new MembershipPlan(change, cluster.getValue(), Set.copyOf(updatedMemberIds), Set.of());
     }
 
     private void preview() {
@@ -151,7 +151,7 @@ final class MembershipDialog extends RequestDialog {
         quorum.setText(describe("before", plan.before()) + "\n" + describe("after", plan.after()));
         boolean removes = kind == Action.REMOVE && plan.obstacle().isEmpty();
         String movedNames = plan.cluster().voters().stream()
-                .filter(voter -> moved.contains(voter.id()))
+                .filter(voter -> updatedMemberIds.contains(voter.id()))
                 .map(ObservedMember::name)
                 .collect(Collectors.joining(", "));
         caution.setText(ui.texts()
@@ -215,7 +215,7 @@ final class MembershipDialog extends RequestDialog {
                 if (kind == Action.ADD) {
                     flags.show(plan.change().peerUrls(), members);
                 } else if (kind == Action.UPDATE && !plan.after().equals(plan.before())) {
-                    moved.add(plan.change().id());
+                    updatedMemberIds.add(plan.change().id());
                 }
             }
         }

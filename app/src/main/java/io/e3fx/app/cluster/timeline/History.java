@@ -77,7 +77,7 @@ final class History {
         dropBefore(now.at().minus(RETENTION));
         recordAbsent(now);
         now.faults().stream()
-                .filter(fault -> !fault.lasts())
+                .filter(fault -> !fault.hasDuration())
                 .map(fault -> new TimelineEvent.FaultInjected(fault.endsAt(), fault.member(), Fault.of(fault)))
                 .filter(event -> !events.contains(event))
                 .forEach(this::add);
@@ -162,7 +162,7 @@ final class History {
     /** Returns the events, newest first, including any write gap that is still in progress. */
     List<TimelineEvent> events() {
         return Stream.concat(gaps.open().stream(), events.reversed().stream())
-                .map(event -> event instanceof WriteGap gap ? fromItsCause(gap) : event)
+                .map(event -> event instanceof WriteGap gap ? startingAtFault(gap) : event)
                 .sorted(Comparator.comparing(TimelineEvent::at)
                         .thenComparing(event -> event instanceof WriteGap)
                         .reversed())
@@ -173,7 +173,7 @@ final class History {
         return Stream.concat(events.stream(), gaps.open().stream())
                 .filter(WriteGap.class::isInstance)
                 .map(WriteGap.class::cast)
-                .map(this::fromItsCause)
+                .map(this::startingAtFault)
                 .toList();
     }
 
@@ -181,7 +181,7 @@ final class History {
      * If a fault was injected just after the write gap began, moves the gap's start to the time of the fault. The fault
      * hit a probe that was already in flight, so that probe does not show that the outage began earlier.
      */
-    private WriteGap fromItsCause(WriteGap gap) {
+    private WriteGap startingAtFault(WriteGap gap) {
         Instant fault = faultTimes.ceiling(gap.at());
         return fault == null || fault.isAfter(gap.at().plus(GapDetector.MIN_GAP))
                 ? gap

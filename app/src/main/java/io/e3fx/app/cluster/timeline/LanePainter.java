@@ -101,7 +101,9 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             if (event instanceof TimelineEvent.FaultInjected(Instant at, String member, Fault fault)
                     && member.equals(lane.name())
                     && at.isAfter(axis.from())
-                    && fault.client().filter(client -> !client.kind().lasts()).isPresent()) {
+                    && fault.client()
+                            .filter(client -> !client.kind().hasDuration())
+                            .isPresent()) {
                 pen.fill(Ink.WARNING, axis.x(at) - 1, top, 3, BAR_EM * pen.em());
                 pen.fill(Ink.WARNING, axis.x(at) - 4, top - 3, 9, 5);
             }

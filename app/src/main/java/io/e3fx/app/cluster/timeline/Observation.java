@@ -19,7 +19,7 @@ record Observation(
 
     List<Fault> faultsOf(String member) {
         return faults.stream()
-                .filter(fault -> fault.lasts() && fault.member().equals(member))
+                .filter(fault -> fault.hasDuration() && fault.member().equals(member))
                 .map(Fault::of)
                 .distinct()
                 .toList();

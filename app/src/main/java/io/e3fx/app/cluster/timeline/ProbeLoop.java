@@ -36,7 +36,7 @@ final class ProbeLoop implements AutoCloseable {
     private final ExecutorService threads;
     private Optional<EtcdException> rejection = Optional.empty();
     private int inFlight;
-    private int turn;
+    private int endpointIndex;
 
     ProbeLoop(WriteProbe probe, Scheduler clock) {
         this.probe = probe;
@@ -99,8 +99,8 @@ final class ProbeLoop implements AutoCloseable {
             add(new ProbeEvent.Interrupted());
         }
         List<Endpoint> endpoints = probe.endpoints();
-        turn = (turn + 1) % endpoints.size();
-        Endpoint member = endpoints.get(turn);
+        endpointIndex = (endpointIndex + 1) % endpoints.size();
+        Endpoint member = endpoints.get(endpointIndex);
         schedule.sent(now);
         add(new ProbeEvent.Sent(now, endpoints.size()));
         inFlight++;

@@ -40,7 +40,7 @@ enum Role {
             case DOWN, UNREACHABLE ->
                 lastFault
                         .flatMap(Role::causedBy)
-                        .or(() -> card.process().map(Role::ofSilent))
+                        .or(() -> card.process().map(Role::ofUnresponsive))
                         .or(() -> Optional.of(UNRESPONSIVE)
                                 .filter(_ -> card.member().isUnresponsive()))
                         .orElse(card.member().observedState() == ObservedState.DOWN ? SILENT : UNREACHABLE);
@@ -57,7 +57,7 @@ enum Role {
         };
     }
 
-    private static Role ofSilent(ProcessState process) {
+    private static Role ofUnresponsive(ProcessState process) {
         return switch (process) {
             case ProcessState.Stopped _ -> STOPPED;
             case ProcessState.Failed failed -> failed.isKilled() ? KILLED : CRASHED;

@@ -31,7 +31,7 @@ final class TimelineView extends BorderPane {
 
     private final TimelineViewModel model;
     private final TimelineTexts texts;
-    private final FailureMessages problems;
+    private final FailureMessages failureMessages;
     private final ObservableValue<Boolean> readOnly;
     private final TimelineChart chart;
     private final ListView<TimelineEvent> events;
@@ -41,11 +41,14 @@ final class TimelineView extends BorderPane {
     private boolean isUpdating;
 
     TimelineView(
-            TimelineViewModel model, ObservableValue<Boolean> readOnly, TimelineTexts texts, FailureMessages problems) {
+            TimelineViewModel model,
+            ObservableValue<Boolean> readOnly,
+            TimelineTexts texts,
+            FailureMessages failureMessages) {
         this.model = model;
         this.readOnly = readOnly;
         this.texts = texts;
-        this.problems = problems;
+        this.failureMessages = failureMessages;
         chart = new TimelineChart(model, texts, true);
         chart.setId("timeline-chart");
         ScrollPane scroll = new ScrollPane(chart);
@@ -76,7 +79,7 @@ final class TimelineView extends BorderPane {
         });
         status.setId("timeline-status");
         status.setWrapText(true);
-        Label legend = Nodes.rigid(Nodes.label(texts.get("legend"), "remark"));
+        Label legend = Nodes.unshrinkable(Nodes.label(texts.get("legend"), "remark"));
         HBox header = new HBox(ranges, charts, probe, status, Nodes.spacer(), legend);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().addAll("tool-head", "timeline-head");
@@ -124,7 +127,7 @@ final class TimelineView extends BorderPane {
                         ? texts.get("probe.readOnly")
                         : model.rejectionProperty()
                                 .getValue()
-                                .map(problem -> texts.get("probe.rejected", problems.apply(problem)))
+                                .map(problem -> texts.get("probe.rejected", failureMessages.apply(problem)))
                                 .orElse(probe.isSelected() ? "" : texts.get("probe.off")));
 
         List<TimelineEvent> newest = model.history().events();
@@ -149,10 +152,10 @@ final class TimelineView extends BorderPane {
         String time = TimelineTexts.interval(event);
         cell.setWrapText(true);
         cell.setPrefWidth(0);
-        cell.setGraphic(Nodes.rigid(Nodes.label(time, "remark")));
+        cell.setGraphic(Nodes.unshrinkable(Nodes.label(time, "remark")));
         cell.setText(texts.event(event));
         cell.setAccessibleText(time + " " + cell.getText());
-        Nodes.style(cell, "gap", event instanceof TimelineEvent.WriteGap);
-        Nodes.style(cell, "election", event instanceof TimelineEvent.Elected);
+        Nodes.toggleStyleClass(cell, "gap", event instanceof TimelineEvent.WriteGap);
+        Nodes.toggleStyleClass(cell, "election", event instanceof TimelineEvent.Elected);
     }
 }

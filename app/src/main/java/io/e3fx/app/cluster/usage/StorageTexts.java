@@ -11,7 +11,7 @@ import io.e3fx.text.Sizes;
 import java.util.Locale;
 
 /** The text of the Storage page. */
-record StorageTexts(Texts texts, FailureMessages problems) {
+record StorageTexts(Texts texts, FailureMessages failureMessages) {
 
     String get(String name, Object... arguments) {
         return texts.get("storage." + name, arguments);
@@ -66,6 +66,8 @@ record StorageTexts(Texts texts, FailureMessages problems) {
     }
 
     String failure(EtcdException failure) {
-        return failure.is(EtcdException.Reason.COMPACTED) ? get("compacted") : get("failed", problems.apply(failure));
+        return failure.is(EtcdException.Reason.COMPACTED)
+                ? get("compacted")
+                : get("failed", failureMessages.apply(failure));
     }
 }

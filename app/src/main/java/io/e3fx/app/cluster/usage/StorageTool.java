@@ -77,7 +77,7 @@ public final class StorageTool implements Tool {
         StorageView view = new StorageView(model, lastResponsivePoll(), isSnapshot, texts, name -> {
             TreePath key = TreePath.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
-            page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
+            page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.asOwnKey() : key);
         });
         var isDenied = page.availability().denied(Need.READ);
         page.scope().onChange(() -> view.showOutage(isDenied.getValue()), isDenied, model.stateProperty());

@@ -40,7 +40,7 @@ final class StorageView extends BorderPane {
     private final StorageViewModel model;
     private final ObservableValue<ObservedCluster> cluster;
     private final Button scan = new Button();
-    private Optional<Usage> sized = Optional.empty();
+    private Optional<Usage> shownUsage = Optional.empty();
 
     StorageView(
             StorageViewModel model,
@@ -116,8 +116,8 @@ final class StorageView extends BorderPane {
     void refresh() {
         model.usageProperty().get().ifPresent(usage -> {
             Usage current = StorageViewModel.withCurrentSize(usage, cluster.getValue());
-            if (!sized.equals(Optional.of(current))) {
-                sized = Optional.of(current);
+            if (!shownUsage.equals(Optional.of(current))) {
+                shownUsage = Optional.of(current);
                 body.setTop(current.space()
                         .map(space -> new SpacePane(space, texts.database(current, space), texts))
                         .orElse(null));
@@ -125,7 +125,7 @@ final class StorageView extends BorderPane {
             if (!usage.isSnapshot()) {
                 long revisions = cluster.getValue().etcdIndex().orElse(0) - usage.revision();
                 age.setText(texts.get(revisions > 0 ? "outdated" : "age", Durations.text(model.age()), revisions));
-                Nodes.style(age, Styles.WARNING, revisions > 0);
+                Nodes.toggleStyleClass(age, Styles.WARNING, revisions > 0);
                 body.setBottom(age);
             }
         });

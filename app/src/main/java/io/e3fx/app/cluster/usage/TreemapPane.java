@@ -69,7 +69,7 @@ final class TreemapPane extends BorderPane {
         path.setId("storage-path");
         path.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
         path.setTooltip(new Tooltip());
-        Label measure = Nodes.rigid(Nodes.label(texts.get(hasHistory ? "area.history" : "area"), "remark"));
+        Label measure = Nodes.unshrinkable(Nodes.label(texts.get(hasHistory ? "area.history" : "area"), "remark"));
         HBox head = new HBox(up, path, Nodes.spacer(), measure);
         head.getStyleClass().add("treemap-head");
         setTop(head);

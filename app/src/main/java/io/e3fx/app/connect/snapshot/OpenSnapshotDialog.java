@@ -33,7 +33,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
     private final PathField path;
     private final ProgressBar progress = new ProgressBar(0);
     private final Ticker ticking;
-    private volatile double completedShare;
+    private volatile double completedFraction;
     private Subscription opening = Subscription.EMPTY;
 
     /**
@@ -67,14 +67,14 @@ public final class OpenSnapshotDialog extends RequestDialog {
 
     /** Shows the dialog, and starts to open this file. */
     public void open(Path file) {
-        path.typed().setText(file.toAbsolutePath().normalize().toString());
+        path.textField().setText(file.toAbsolutePath().normalize().toString());
         show();
         send();
     }
 
     @Override
     protected Node firstFocus() {
-        return path.typed();
+        return path.textField();
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
         }
         try {
             opened.complete(
-                    SnapshotSession.open(file, separator, background.scheduler(), share -> completedShare = share));
+                    SnapshotSession.open(file, separator, background.scheduler(), share -> completedFraction = share));
             return Optional.empty();
         } catch (SnapshotException e) {
             return Optional.of(texts.get("snapshot.error." + e.reason()));
@@ -118,18 +118,18 @@ public final class OpenSnapshotDialog extends RequestDialog {
     }
 
     private void setBusy(boolean isBusy) {
-        completedShare = 0;
+        completedFraction = 0;
         showProgress();
         progress.setVisible(isBusy);
         path.setDisable(isBusy);
         action().setDisable(isBusy);
         ticking.setPlaying(isBusy);
         if (!isBusy) {
-            path.typed().requestFocus();
+            path.textField().requestFocus();
         }
     }
 
     private void showProgress() {
-        progress.setProgress(completedShare);
+        progress.setProgress(completedFraction);
     }
 }

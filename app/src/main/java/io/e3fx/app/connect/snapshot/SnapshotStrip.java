@@ -64,7 +64,7 @@ public final class SnapshotStrip extends HBox {
     }
 
     private static Button button(Icon icon, AppCommand command, CommandTable commands, Texts texts) {
-        Button button = Nodes.button(icon, texts.get(command.text()), () -> commands.run(command), Styles.SMALL);
+        Button button = Nodes.button(icon, texts.get(command.textKey()), () -> commands.run(command), Styles.SMALL);
         button.setId("snapshot-" + command.name());
         button.setMinWidth(USE_PREF_SIZE);
         return commands.bind(command, button);

@@ -23,8 +23,8 @@ public final class ChangeMark extends Label {
         if (!isVisible()) {
             return "";
         }
-        Nodes.style(this, "deleted", tally.deleted() > 0);
-        Nodes.style(this, "added", tally.deleted() + tally.changed() == 0);
+        Nodes.toggleStyleClass(this, "deleted", tally.deleted() > 0);
+        Nodes.toggleStyleClass(this, "added", tally.deleted() + tally.changed() == 0);
         setText(format(isDirectory ? "travel.mark.directory" : "travel.mark.key", tally));
         return ", " + (isDirectory ? tally.describe(texts) : getText());
     }

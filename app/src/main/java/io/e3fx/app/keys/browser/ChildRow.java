@@ -51,7 +51,7 @@ final class ChildRow extends ColumnsLine {
         value().setText(entry.valuePreview());
         Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
         ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
-        modified.setText(entry.hasIndexes() ? Texts.number(entry.modRevision()) : "");
+        modified.setText(entry.hasRevisions() ? Texts.number(entry.modRevision()) : "");
         setAccessibleText(texts.get(
                         "directory.row.accessible",
                         texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),

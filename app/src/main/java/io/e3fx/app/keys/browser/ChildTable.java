@@ -48,7 +48,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
         linesChanged(before.size(), index -> next.indexOf(before.get(index).key()));
     }
 
-    void use(ColumnWidths next) {
+    void setColumnWidths(ColumnWidths next) {
         columns = next;
         refresh();
     }
@@ -79,7 +79,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
     @Override
     protected void fill(ChildRow row, int index) {
         TreeEntry entry = complete.apply(children.get(index));
-        row.use(columns);
+        row.setColumnWidths(columns);
         row.show(entry, marks, index, selected.filter(entry.key()::equals).isPresent());
     }
 

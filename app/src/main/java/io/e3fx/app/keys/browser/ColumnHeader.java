@@ -19,7 +19,7 @@ final class ColumnHeader extends HBox {
     private final ChildTable table;
     private final ObjectProperty<ColumnWidths> columns;
     private final Names names = new Names();
-    private final List<ColumnResizeHandle> grips = new ArrayList<>();
+    private final List<ColumnResizeHandle> resizeHandles = new ArrayList<>();
 
     /**
      * Creates the header of a table.
@@ -37,11 +37,11 @@ final class ColumnHeader extends HBox {
                     column,
                     names,
                     width -> columns.set(columns.get().with(column, width)),
-                    () -> fitting(column),
+                    () -> contentWidth(column),
                     texts);
-            grips.add(grip);
+            resizeHandles.add(grip);
         }
-        names.getChildren().addAll(grips);
+        names.getChildren().addAll(resizeHandles);
         HBox.setHgrow(names, Priority.ALWAYS);
         Region aboveBar = new Region();
         aboveBar.minWidthProperty().bind(table.barWidthProperty());
@@ -57,8 +57,8 @@ final class ColumnHeader extends HBox {
 
     Subscription follow() {
         return columns.subscribe(now -> {
-            names.use(now);
-            table.use(now);
+            names.setColumnWidths(now);
+            table.setColumnWidths(now);
         });
     }
 
@@ -67,7 +67,7 @@ final class ColumnHeader extends HBox {
         if (table.cells().isEmpty()) {
             return;
         }
-        grips.reversed().forEach(grip -> {
+        resizeHandles.reversed().forEach(grip -> {
             grip.fit();
             layout();
         });
@@ -78,7 +78,7 @@ final class ColumnHeader extends HBox {
         columns.set(ColumnWidths.defaults());
     }
 
-    private double fitting(Column column) {
+    private double contentWidth(Column column) {
         return DoubleStream.concat(
                         DoubleStream.of(names.contentWidth(column)),
                         table.cells().stream().mapToDouble(row -> row.contentWidth(column)))
@@ -95,7 +95,7 @@ final class ColumnHeader extends HBox {
         @Override
         protected void layoutChildren() {
             super.layoutChildren();
-            grips.forEach(grip -> grip.follow(getHeight()));
+            resizeHandles.forEach(grip -> grip.alignToColumn(getHeight()));
         }
     }
 }

@@ -28,9 +28,9 @@ final class ColumnResizeHandle extends Region {
     private static final double STEP = 10;
 
     private final Column column;
-    private final ColumnsLine names;
+    private final ColumnsLine header;
     private final Consumer<Double> resize;
-    private final Supplier<Double> fitting;
+    private final Supplier<Double> contentWidth;
 
     /**
      * 1 if dragging to the right widens the column, and -1 if it narrows it. The name column has its handle on the
@@ -44,16 +44,16 @@ final class ColumnResizeHandle extends Region {
     /**
      * Creates the handle of a column.
      *
-     * @param names the header line, which has the same column widths as the rows
+     * @param header the header line, which has the same column widths as the rows
      * @param resize receives the requested width
-     * @param fitting supplies the width that the column's contents need
+     * @param contentWidth supplies the width that the column's contents need
      */
     ColumnResizeHandle(
-            Column column, ColumnsLine names, Consumer<Double> resize, Supplier<Double> fitting, Texts texts) {
+            Column column, ColumnsLine header, Consumer<Double> resize, Supplier<Double> contentWidth, Texts texts) {
         this.column = column;
-        this.names = names;
+        this.header = header;
         this.resize = resize;
-        this.fitting = fitting;
+        this.contentWidth = contentWidth;
         direction = column == Column.NAME ? 1 : -1;
         getStyleClass().add("column-grip");
         setManaged(false);
@@ -74,23 +74,23 @@ final class ColumnResizeHandle extends Region {
 
     /** Makes the column as wide as its contents. */
     void fit() {
-        set(fitting.get());
+        set(contentWidth.get());
     }
 
     /** Centres the handle in the gap at its column's edge. */
-    void follow(double height) {
-        Region label = names.label(column);
-        double gap = names.getSpacing() / 2;
+    void alignToColumn(double height) {
+        Region label = header.label(column);
+        double gap = header.getSpacing() / 2;
         double edge = direction > 0 ? label.getLayoutX() + label.getWidth() + gap : label.getLayoutX() - gap;
         resizeRelocate(Math.rint(edge - WIDTH / 2), 0, WIDTH, height);
     }
 
     private double width() {
-        return names.label(column).getWidth();
+        return header.label(column).getWidth();
     }
 
     private void set(double width) {
-        resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, names.maxColumnWidth(column))));
+        resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, header.maxColumnWidth(column))));
         notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
     }
 
@@ -134,7 +134,7 @@ final class ColumnResizeHandle extends Region {
         return switch (attribute) {
             case VALUE -> width();
             case MIN_VALUE -> ColumnWidths.MIN_WIDTH;
-            case MAX_VALUE -> names.maxColumnWidth(column);
+            case MAX_VALUE -> header.maxColumnWidth(column);
             case ORIENTATION -> Orientation.HORIZONTAL;
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };

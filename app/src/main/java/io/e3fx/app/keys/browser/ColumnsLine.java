@@ -36,7 +36,7 @@ class ColumnsLine extends HBox {
         };
     }
 
-    final void use(ColumnWidths next) {
+    final void setColumnWidths(ColumnWidths next) {
         if (!next.equals(columns)) {
             columns = next;
             requestLayout();

@@ -108,7 +108,7 @@ final class KeyCell extends HBox {
             Nodes.show(optionalNode, false);
         }
 
-        Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, mark, badge, cancel);
+        Nodes.addLazily(this, indent, arrow, glyph, name, star, bell, draft, preview, mark, badge, cancel);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
         addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
     }
@@ -200,8 +200,8 @@ final class KeyCell extends HBox {
         glyph.show(glyphOf(now));
         TreeRow status = now.row() instanceof TreeRow.Node node ? node.status().orElse(node) : now.row();
         Nodes.show(cancel, status instanceof TreeRow.Loading);
-        Nodes.style(name, "remark", !now.isNode());
-        Nodes.style(badge, "ttl", hasTtl());
+        Nodes.toggleStyleClass(name, "remark", !now.isNode());
+        Nodes.toggleStyleClass(badge, "ttl", hasTtl());
         Nodes.show(draft, has(Flag.DRAFT));
         Nodes.show(star, has(Flag.BOOKMARK));
         Nodes.show(bell, has(Flag.WATCHED));

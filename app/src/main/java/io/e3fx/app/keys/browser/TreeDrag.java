@@ -90,7 +90,7 @@ final class TreeDrag {
             isPrimary = press.getButton() == MouseButton.PRIMARY;
             isPrepared = false;
         });
-        list.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::hold);
+        list.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::delayDragStart);
         list.addEventHandler(MouseEvent.DRAG_DETECTED, drag -> begin(list, drag));
         list.setOnDragOver(drag -> over(list, drag));
         list.setOnDragExited(_ -> leave());
@@ -137,11 +137,11 @@ final class TreeDrag {
      * Delays drag detection until the keys have been read. A drag's content must be known when it starts, but the keys
      * are read only once the mouse has moved far enough.
      */
-    private void hold(MouseEvent move) {
+    private void delayDragStart(MouseEvent move) {
         if (!move.isDragDetect() || !isPrimary) {
             return;
         }
-        List<TreePath> keys = wanted();
+        List<TreePath> keys = keysToDrag();
         if (!isPrepared && !keys.isEmpty()) {
             isPrepared = true;
             drops.prepareFiles(keys);
@@ -153,7 +153,7 @@ final class TreeDrag {
     }
 
     /** Returns the keys to drag: the selection plus the pressed key, which a Control-click may have deselected. */
-    private List<TreePath> wanted() {
+    private List<TreePath> keysToDrag() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())
                 .distinct()
@@ -161,7 +161,7 @@ final class TreeDrag {
     }
 
     private void begin(Region list, MouseEvent drag) {
-        List<TreePath> keys = wanted();
+        List<TreePath> keys = keysToDrag();
         if (keys.isEmpty() || !drag.isPrimaryButtonDown()) {
             return;
         }

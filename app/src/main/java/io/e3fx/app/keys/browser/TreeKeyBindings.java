@@ -42,8 +42,8 @@ final class TreeKeyBindings {
                 model.selection().selectSiblings();
                 yield true;
             }
-            case HOME -> go(0, press);
-            case END -> go(Integer.MAX_VALUE, press);
+            case HOME -> moveCursor(0, press);
+            case END -> moveCursor(Integer.MAX_VALUE, press);
             default -> false;
         };
     }
@@ -51,12 +51,12 @@ final class TreeKeyBindings {
     private boolean pressedWithoutShortcut(KeyEvent press) {
         int index = index();
         return switch (press.getCode()) {
-            case UP -> go(index - 1, press);
-            case DOWN -> go(index + 1, press);
-            case PAGE_UP -> go(index - visibleLines.getAsInt(), press);
-            case PAGE_DOWN -> go(index + visibleLines.getAsInt(), press);
-            case HOME -> go(0, press);
-            case END -> go(Integer.MAX_VALUE, press);
+            case UP -> moveCursor(index - 1, press);
+            case DOWN -> moveCursor(index + 1, press);
+            case PAGE_UP -> moveCursor(index - visibleLines.getAsInt(), press);
+            case PAGE_DOWN -> moveCursor(index + visibleLines.getAsInt(), press);
+            case HOME -> moveCursor(0, press);
+            case END -> moveCursor(Integer.MAX_VALUE, press);
             case LEFT, SUBTRACT -> left(line(index), press);
             case RIGHT, ADD -> right(index, press);
 
@@ -76,7 +76,7 @@ final class TreeKeyBindings {
         };
     }
 
-    private boolean go(int index, KeyEvent press) {
+    private boolean moveCursor(int index, KeyEvent press) {
         int there = Math.clamp(index, 0, model.linesProperty().get().size() - 1);
         lastIndex = there;
         model.selection().selectLine(line(there).id(), press.isShiftDown() ? SelectMode.EXTEND : SelectMode.ONLY);
@@ -89,7 +89,7 @@ final class TreeKeyBindings {
             return true;
         }
         TreePath above = line.isNode() ? line.key().parent() : line.key();
-        return go(Math.max(0, model.linesProperty().get().indexOf(LineId.of(above))), press);
+        return moveCursor(Math.max(0, model.linesProperty().get().indexOf(LineId.of(above))), press);
     }
 
     private boolean right(int index, KeyEvent press) {
@@ -99,7 +99,7 @@ final class TreeKeyBindings {
                 model.open(line(index).key());
                 yield true;
             }
-            case OPEN -> go(index + 1, press);
+            case OPEN -> moveCursor(index + 1, press);
         };
     }
 

@@ -105,19 +105,19 @@ public final class DraftFiles {
      */
     void save(Draft draft) throws IOException {
         Folders.createPrivate(folder);
-        byte[] content = DraftJson.render(fitting(draft)).getBytes(StandardCharsets.US_ASCII);
+        byte[] content = DraftJson.render(withinSizeLimit(draft)).getBytes(StandardCharsets.US_ASCII);
         AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
     }
 
     /** Removes the draft's unfinished merge if the file could otherwise be too large to be read back. */
-    private static Draft fitting(Draft draft) {
+    private static Draft withinSizeLimit(Draft draft) {
         return GROWTH * draft.bytes() > MAX_FILE_BYTES ? draft.withoutMerge() : draft;
     }
 
     /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */
     void remove(Draft draft) throws IOException {
         Path file = file(draft.key());
-        if (read(file).filter(there -> !isSame(there, fitting(draft))).isEmpty()) {
+        if (read(file).filter(there -> !isSame(there, withinSizeLimit(draft))).isEmpty()) {
             Files.deleteIfExists(file);
         }
     }
@@ -134,7 +134,7 @@ public final class DraftFiles {
     /** Returns the draft's file. Its name is a hash, because a key may be too long or have illegal characters. */
     private Path file(TreePath key) {
         String name =
-                key + (key.separator() == TreePath.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
+                key + (key.separator() == TreePath.SLASH ? "" : "\0" + key.separator()) + (key.isOwnKey() ? "\0" : "");
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));
         return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
     }

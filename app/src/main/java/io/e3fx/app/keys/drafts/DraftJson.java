@@ -23,16 +23,16 @@ final class DraftJson {
     static String render(Draft draft) {
         JsonObject json = JsonObject.EMPTY
                 .with("version", VERSION)
-                .and(json("key", draft.key().bytes()))
+                .withAll(json("key", draft.key().bytes()))
                 .with("separator", draft.key().separator())
-                .with("own", draft.key().isOwn())
-                .and(json(draft.base(), Names.BASE))
-                .and(json("text", draft.text()))
-                .and(draft.merge()
+                .with("own", draft.key().isOwnKey())
+                .withAll(json(draft.base(), Names.BASE))
+                .withAll(json("text", draft.text()))
+                .withAll(draft.merge()
                         .map(merge -> json(merge.theirs(), Names.THEIRS))
                         .orElse(JsonObject.EMPTY))
                 .with("merged", draft.merge().map(merge -> merge.progress().text()))
-                .with("conflicts", draft.merge().map(merge -> merge.progress().conflicts()));
+                .with("conflicts", draft.merge().map(merge -> merge.progress().encodeRanges()));
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 

@@ -154,7 +154,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         if (access.has(Trait.LEASES) && node instanceof KeyRow && !node.expires()) {
             property("details.lease", "no-lease", texts.get("details.lease.none"));
         } else if (isPast && node instanceof KeyRow leased) {
-            property("details.lease", "past-lease", Lease.name(leased.lease()));
+            property("details.lease", "past-lease", Lease.hexId(leased.lease()));
         }
     }
 

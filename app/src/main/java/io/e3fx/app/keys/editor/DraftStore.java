@@ -67,7 +67,7 @@ final class DraftStore {
     Subscription join(EditorViewModel editor, Drafts.Listener listener) {
         Page page = new Page(editor, listener);
         pages.add(page);
-        editor.yieldTo(key -> isElsewhere(key, page));
+        editor.setOtherDraftCheck(key -> hasDraftInOtherPage(key, page));
         if (isLoaded) {
             attach(page);
         } else if (!isLoading) {
@@ -106,7 +106,7 @@ final class DraftStore {
 
     private void leave(Page page) {
         page.subscription.unsubscribe();
-        page.editor.yieldTo(_ -> false);
+        page.editor.setOtherDraftCheck(_ -> false);
         if (!pages.remove(page)) {
             return;
         }
@@ -118,7 +118,7 @@ final class DraftStore {
         }
     }
 
-    private boolean isElsewhere(TreePath key, Page page) {
+    private boolean hasDraftInOtherPage(TreePath key, Page page) {
         return pages.stream()
                 .anyMatch(other ->
                         other != page && other.editor.draftsProperty().get().containsKey(key));

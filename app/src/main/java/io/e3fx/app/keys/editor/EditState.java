@@ -34,9 +34,9 @@ public sealed interface EditState {
     /**
      * The server's version of a key or directory is shown.
      *
-     * @param noteText a notice to show with it
+     * @param viewNote a notice to show with it
      */
-    record Viewing(KeyNode node, ViewNote noteText) implements EditState {
+    record Viewing(KeyNode node, ViewNote viewNote) implements EditState {
         public Viewing(KeyNode node) {
             this(node, ViewNote.NONE);
         }

@@ -62,7 +62,7 @@ final class EditorBanner {
         isSavingDenied.bind(isDenied);
     }
 
-    private Node saving(Node button) {
+    private Node disableWhenSavingDenied(Node button) {
         button.disableProperty().bind(isSavingDenied);
         return button;
     }
@@ -94,7 +94,7 @@ final class EditorBanner {
                     Banner.Tone.WARNING,
                     texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
                     texts.get("banner.changedAgain.sentence"),
-                    small("banner.mergeAgain", pages::merge));
+                    smallButton("banner.mergeAgain", pages::merge));
         } else {
             banner.hide();
         }
@@ -102,7 +102,7 @@ final class EditorBanner {
 
     private void showViewNote(EditState.Viewing viewing) {
         String index = Texts.number(viewing.node().modRevision());
-        switch (viewing.noteText()) {
+        switch (viewing.viewNote()) {
             case NONE -> banner.hide();
             case UP_TO_DATE ->
                 banner.display(
@@ -134,14 +134,14 @@ final class EditorBanner {
                         texts.get(
                                 "banner.upToDate.typed",
                                 Texts.number(changed.node().modRevision())),
-                        small("banner.done", model::takeTheirs, Styles.ACCENT));
+                        smallButton("banner.done", model::takeTheirs, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());
             case Theirs.Same _ -> showNote(editing.note());
         }
     }
 
     private void showWarning(ValueWarning warning) {
-        Node saveAnyway = saving(small("banner.saveAnyway", model::saveAnyway));
+        Node saveAnyway = disableWhenSavingDenied(smallButton("banner.saveAnyway", model::saveAnyway));
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
                 banner.display(
@@ -175,8 +175,8 @@ final class EditorBanner {
                 changeSource
                         .map(words -> texts.get("banner.ownRemoved.sentence", words))
                         .orElseGet(() -> texts.get("banner.removed.sentence")),
-                saving(small("banner.createAgain", model::recreate, Styles.ACCENT)),
-                small("banner.discard", model::revert));
+                disableWhenSavingDenied(smallButton("banner.createAgain", model::recreate, Styles.ACCENT)),
+                smallButton("banner.discard", model::revert));
     }
 
     private void showChanged(EditState.Editing editing, KeyNode now) {
@@ -189,18 +189,18 @@ final class EditorBanner {
                 changeSource
                         .map(words -> ownChangeMessage(editing, now, words))
                         .orElseGet(() -> texts.get(what + ".sentence")),
-                small("banner.showTheirs", pages::showTheirChange),
+                smallButton("banner.showTheirs", pages::showTheirChange),
                 mergeButton(editing, now),
-                small("banner.keepMine", model::keepMine),
-                small(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
+                smallButton("banner.keepMine", model::keepMine),
+                smallButton(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
     }
 
     private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {
-        return texts.get("banner.own.sentence", brief(now), changeSource, brief(editing.base()));
+        return texts.get("banner.own.sentence", excerpt(now), changeSource, excerpt(editing.base()));
     }
 
     /** Returns a one-line excerpt of the value for use in a message. */
-    private static String brief(KeyNode node) {
+    private static String excerpt(KeyNode node) {
         Bytes bytes = node.value().orElse(Bytes.EMPTY);
         String value = ByteKind.summary(bytes).orElseGet(bytes::text);
         String line = truncate(value, MAX_SCANNED_CHARS).strip().replaceAll("\\s+", " ");
@@ -222,28 +222,35 @@ final class EditorBanner {
                         Banner.Tone.DANGER,
                         texts.get("banner.conflict.unread.title"),
                         texts.get("banner.conflict.sentence"),
-                        small("retry", model::reload));
+                        smallButton("retry", model::reload));
             case Note.Renewed _ ->
-                display(Banner.Tone.WARNING, "renewed", saving(small("editor.save", model::save, Styles.ACCENT)));
+                display(
+                        Banner.Tone.WARNING,
+                        "renewed",
+                        disableWhenSavingDenied(smallButton("editor.save", model::save, Styles.ACCENT)));
             case Note.Failed failed -> showFailure(failureMessages.apply(failed.failure()));
-            case Note.GuardFailed(var text) -> showFailure(text.in(texts));
-            case Note.Unknown _ -> display(Banner.Tone.WARNING, "unknown", small("banner.readAgain", model::reload));
+            case Note.GuardFailed(var text) -> showFailure(text.describe(texts));
+            case Note.Unknown _ ->
+                display(Banner.Tone.WARNING, "unknown", smallButton("banner.readAgain", model::reload));
         }
     }
 
     private void showFailure(String reason) {
         banner.display(
-                Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, saving(small("retry", model::save)));
+                Banner.Tone.DANGER,
+                texts.get("banner.failed.title"),
+                reason,
+                disableWhenSavingDenied(smallButton("retry", model::save)));
     }
 
     private Node mergeButton(EditState.Editing editing, KeyNode theirs) {
-        Node button = small("banner.merge", pages::merge, Styles.ACCENT);
+        Node button = smallButton("banner.merge", pages::merge, Styles.ACCENT);
         button.setId("merge");
         Nodes.show(button, EditorPages.canMerge(editing.base(), editing.draft(), theirs));
         return button;
     }
 
-    private Node small(String name, Runnable action, String... styleClasses) {
+    private Node smallButton(String name, Runnable action, String... styleClasses) {
         Button button = Nodes.button(texts.get(name), action, Styles.SMALL);
         button.getStyleClass().addAll(styleClasses);
         return button;

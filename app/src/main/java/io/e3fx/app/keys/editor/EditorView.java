@@ -74,18 +74,18 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
         comparison.setFindBar(comparisonFinder.bar());
         comparison.addEventHandler(KeyEvent.KEY_PRESSED, comparisonFinder::escape);
-        mergeFinder = new Finder(values, merge.result(), merge::find, merge::focusResult);
+        mergeFinder = new Finder(values, merge.result(), merge::highlightMatches, merge::focusResult);
         mergeFinder.setEditable(true);
         merge.setFindBar(mergeFinder.bar());
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
         setTop(header);
         setBottom(footer);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
-        subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
+        subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.onChange(this::show, model.stateProperty(), pages.pageProperty());
         subscriptions.watch(
                 model.stateProperty(), new TypeAhead(value, values.background().mailbox())::follow);
-        subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));
+        subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));
     }
 
     /** The banner for conflicts and errors, which the tab shows in the status line. */

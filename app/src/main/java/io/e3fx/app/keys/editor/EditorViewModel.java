@@ -65,8 +65,8 @@ public final class EditorViewModel {
 
     private Set<TreePath> open = Set.of();
     private KeySource source;
-    private boolean isHeld;
-    private Predicate<TreePath> elsewhere = _ -> false;
+    private boolean isSavingBlocked;
+    private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
 
     /**
      * Creates an editor with no selection. This editor reads directories from the server instead of from a loaded tree.
@@ -101,9 +101,9 @@ public final class EditorViewModel {
         return draftKeys.getReadOnlyProperty();
     }
 
-    /** Blocks editing of the keys for which {@code isElsewhere} reports a draft on another page of the cluster. */
-    void yieldTo(Predicate<TreePath> isElsewhere) {
-        elsewhere = isElsewhere;
+    /** Blocks editing of the keys for which {@code otherDraftCheck} reports a draft on another page of the cluster. */
+    void setOtherDraftCheck(Predicate<TreePath> otherDraftCheck) {
+        hasDraftInOtherPage = otherDraftCheck;
     }
 
     /** Restores earlier drafts. A draft that this editor already has is newer and takes precedence. */
@@ -143,9 +143,9 @@ public final class EditorViewModel {
 
     private void publishDrafts() {
         Map<TreePath, Draft> now = new HashMap<>();
-        retained.values().forEach(retainedState -> note(now, retainedState));
+        retained.values().forEach(retainedState -> collectDraft(now, retainedState));
         if (isDraft(state.get())) {
-            note(now, state.get());
+            collectDraft(now, state.get());
         }
         merges.keySet().retainAll(now.keySet());
         drafts.set(Map.copyOf(now));
@@ -154,7 +154,7 @@ public final class EditorViewModel {
         }
     }
 
-    private void note(Map<TreePath, Draft> noted, EditState state) {
+    private void collectDraft(Map<TreePath, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
                         state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.path())))))
@@ -247,7 +247,7 @@ public final class EditorViewModel {
         if (isPast()) {
             return;
         }
-        if (isElsewhere()) {
+        if (hasDraftInOtherPage()) {
             handleShown(new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE));
         } else if (DraftLimits.DEFAULTS.hasCapacity(drafts.get().values())) {
             handleShown(new Input.Begin());
@@ -260,13 +260,13 @@ public final class EditorViewModel {
     public void type(Bytes draft) {
         boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
-                isElsewhere() && !hasShownDraft
+                hasDraftInOtherPage() && !hasShownDraft
                         ? new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE)
                         : new Input.Typed(draft));
     }
 
-    private boolean isElsewhere() {
-        return state.get().path().filter(elsewhere).isPresent();
+    private boolean hasDraftInOtherPage() {
+        return state.get().path().filter(hasDraftInOtherPage).isPresent();
     }
 
     public void revert() {
@@ -289,8 +289,8 @@ public final class EditorViewModel {
     }
 
     /** Blocks saving while the typed text cannot be converted to a value. */
-    void holdSaving(boolean isHeldNow) {
-        isHeld = isHeldNow;
+    void setSavingBlocked(boolean isBlocked) {
+        isSavingBlocked = isBlocked;
     }
 
     /** Saves the draft if the key has not changed since it was read. */
@@ -310,7 +310,7 @@ public final class EditorViewModel {
 
     /** Applies the input and sends the resulting save, unless one is already in flight. */
     private void write(Input input) {
-        if (isHeld || !(state.get() instanceof EditState.Editing editing)) {
+        if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
         }
         handleShown(input);
@@ -325,7 +325,7 @@ public final class EditorViewModel {
                     () -> written(Guard.ABSENT, access.restore(key.key(), draft, base.lease())),
                     written -> saved(key, written));
         } else {
-            Ttl ttl = remaining(base);
+            Ttl ttl = remainingTtl(base);
             boolean isRestored = restoredKeys.contains(key);
             var _ = background.request(
                     () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
@@ -379,7 +379,7 @@ public final class EditorViewModel {
                     key,
                     event.isDelete()
                             ? new Input.ServerRemoved(key, node.modRevision(), how)
-                            : new Input.ServerChanged(node.at(key)));
+                            : new Input.ServerChanged(node.withPath(key)));
         }
     }
 
@@ -418,8 +418,8 @@ public final class EditorViewModel {
         }
         var _ = background.request(
                 () -> hasDraft ? access.getAt(key) : from.keys().findInTree(key),
-                current ->
-                        done.accept(current.map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
+                current -> done.accept(
+                        current.map(node -> found(node.withPath(key))).orElseGet(() -> new Input.NotFound(key))),
                 failure -> done.accept(new Input.NotRead(key, failure)));
     }
 
@@ -439,11 +439,11 @@ public final class EditorViewModel {
     }
 
     /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
-    private Ttl remaining(KeyRow base) {
+    private Ttl remainingTtl(KeyRow base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
                 .flatMap(left ->
-                        Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).time()));
+                        Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).toSeconds()));
     }
 
     /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */

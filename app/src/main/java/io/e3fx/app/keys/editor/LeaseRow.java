@@ -28,18 +28,18 @@ final class LeaseRow extends PropertyLine {
     private final ClusterLeases leases;
     private final Latest reading;
     private final InstantSource clock;
-    private final Consumer<? super Lease> read;
+    private final Consumer<? super Lease> onRead;
     private final Hyperlink link;
     private Optional<KeyNode> key = Optional.empty();
     private Optional<Lease> lease = Optional.empty();
-    private Instant next = Instant.MAX;
-    private Instant earliest = Instant.MIN;
+    private Instant nextRead = Instant.MAX;
+    private Instant earliestRead = Instant.MIN;
 
     /**
      * Creates a hidden row.
      *
      * @param open shows the lease with the given ID
-     * @param read receives the lease after each poll
+     * @param onRead receives the lease after each poll
      */
     LeaseRow(
             ClusterLeases leases,
@@ -47,14 +47,14 @@ final class LeaseRow extends PropertyLine {
             Texts texts,
             InstantSource clock,
             LongConsumer open,
-            Consumer<? super Lease> read) {
+            Consumer<? super Lease> onRead) {
         Hyperlink name = new Hyperlink();
         super(texts.get("details.lease"), name);
         this.link = name;
         this.leases = leases;
         this.reading = new Latest(background);
         this.clock = clock;
-        this.read = read;
+        this.onRead = onRead;
         link.setId("lease");
         link.setOnAction(_ -> lease.map(Lease::id).ifPresent(open::accept));
         Nodes.show(this, false);
@@ -69,20 +69,20 @@ final class LeaseRow extends PropertyLine {
             reading.cancel();
             found(Optional.empty());
             // Rate-limit the lookups, because a key may get a new lease with every put.
-            next = isSameKey ? earliest : Instant.MIN;
+            nextRead = isSameKey ? earliestRead : Instant.MIN;
         }
     }
 
     /** Polls the lease if a poll is due. */
     void tick() {
-        if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
+        if (getScene() != null && key.isPresent() && !clock.instant().isBefore(nextRead)) {
             TreePath requested = key.get().path();
-            earliest = clock.instant().plus(MIN_INTERVAL);
-            next = Instant.MAX;
+            earliestRead = clock.instant().plus(MIN_INTERVAL);
+            nextRead = Instant.MAX;
             reading.run(() -> leases.ofKey(requested), response -> {
-                next = clock.instant().plus(response.map(this::interval).orElse(INTERVAL));
+                nextRead = clock.instant().plus(response.map(this::interval).orElse(INTERVAL));
                 found(response);
-                response.ifPresent(read);
+                response.ifPresent(onRead);
             });
         }
     }
@@ -98,7 +98,7 @@ final class LeaseRow extends PropertyLine {
 
     private void found(Optional<Lease> newLease) {
         lease = newLease;
-        link.setText(lease.map(Lease::name).orElse(""));
+        link.setText(lease.map(Lease::hexId).orElse(""));
         Nodes.show(this, lease.isPresent());
     }
 }

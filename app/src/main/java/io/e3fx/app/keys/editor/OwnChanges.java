@@ -16,5 +16,5 @@ public interface OwnChanges {
     Optional<String> changeSource(TreePath key, long modRevision);
 
     /** An observable that fires whenever this app records another change. */
-    ObservableValue<?> known();
+    ObservableValue<?> recordedChanges();
 }

@@ -21,10 +21,10 @@ import javafx.util.Subscription;
 public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
     /** The delay before reading, so that moving through keys with the arrow keys does not send a request for each. */
-    private static final Duration QUIET_AFTER_SELECTION = Duration.ofMillis(400);
+    private static final Duration SELECTION_DEBOUNCE = Duration.ofMillis(400);
 
     /** The delay before reading after a write, so that a frequently updated key does not cause a request per write. */
-    private static final Duration QUIET_AFTER_WRITE = Duration.ofSeconds(2);
+    private static final Duration WRITE_DEBOUNCE = Duration.ofSeconds(2);
 
     private static final int MAX_PREVIEW_CHARS = 200;
 
@@ -55,16 +55,16 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
                         rows,
                         note,
                         showAll);
-        following = isOnScreen.subscribe((_, _) -> read(QUIET_AFTER_SELECTION));
+        following = isOnScreen.subscribe((_, _) -> read(SELECTION_DEBOUNCE));
     }
 
     void show(KeyEntry node) {
         boolean isSameKey = shown.filter(now -> now.versions().getFirst().key().equals(node.key()))
                 .isPresent();
-        RecentVersions next = shown.map(now -> now.then(node)).orElseGet(() -> RecentVersions.of(node));
+        RecentVersions next = shown.map(now -> now.withCurrent(node)).orElseGet(() -> RecentVersions.of(node));
         if (!shown.equals(Optional.of(next))) {
             show(next);
-            read(isSameKey ? QUIET_AFTER_WRITE : QUIET_AFTER_SELECTION);
+            read(isSameKey ? WRITE_DEBOUNCE : SELECTION_DEBOUNCE);
         }
     }
 
@@ -74,10 +74,10 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         reading.cancel();
     }
 
-    private void read(Duration quiet) {
+    private void read(Duration delay) {
         reading.cancel();
         shown.filter(known -> known.end() == RecentVersions.End.PENDING && isOnScreen.getValue())
-                .ifPresent(known -> reading.run(quiet, () -> known.complete(revisions), this::show));
+                .ifPresent(known -> reading.run(delay, () -> known.complete(revisions), this::show));
     }
 
     private void show(RecentVersions recent) {

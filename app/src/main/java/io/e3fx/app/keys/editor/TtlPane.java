@@ -66,7 +66,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<LeaseRow> leaseRow = Optional.empty();
-    private Optional<Instant> end = Optional.empty();
+    private Optional<Instant> expiration = Optional.empty();
     private Duration totalTtl = Duration.ZERO;
     private boolean isStored;
 
@@ -160,7 +160,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.path().equals(node.path())).isEmpty();
-        boolean isNewTime = !model.keepsTtl(node)
+        boolean isNewTime = !model.isTtlStillValid(node)
                 && (isOther
                         || node.expiration().isEmpty()
                         || !shown.flatMap(KeyNode::expiration).equals(node.expiration()));
@@ -174,27 +174,27 @@ public final class TtlPane extends VBox implements AutoCloseable {
             totalTtl = node.expiration()
                     .map(time -> Duration.between(clock.instant(), time))
                     .orElse(Duration.ZERO);
-            showEnd(node.expiration());
+            showExpiration(node.expiration());
         }
         leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires)));
         tick();
     }
 
-    private void showEnd(Optional<Instant> newEnd) {
-        end = newEnd;
-        Nodes.show(timeBar, end.isPresent());
-        Nodes.show(expiresRow, end.isPresent());
-        Nodes.show(steps, end.isPresent());
-        end.map(time -> time.atZone(ZoneId.systemDefault())).ifPresent(time -> {
+    private void showExpiration(Optional<Instant> newExpiration) {
+        expiration = newExpiration;
+        Nodes.show(timeBar, expiration.isPresent());
+        Nodes.show(expiresRow, expiration.isPresent());
+        Nodes.show(steps, expiration.isPresent());
+        expiration.map(time -> time.atZone(ZoneId.systemDefault())).ifPresent(time -> {
             boolean isToday = time.toLocalDate().equals(LocalDate.ofInstant(clock.instant(), time.getZone()));
             expires.setText((isToday ? TODAY : LATER).format(time));
         });
     }
 
     private void renewed(Lease lease) {
-        totalTtl = lease.granted();
+        totalTtl = lease.grantedTtl();
         model.renewed(lease.expiration());
-        showEnd(Optional.of(lease.expiration()));
+        showExpiration(Optional.of(lease.expiration()));
     }
 
     private void tick() {
@@ -211,7 +211,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
         }
         // Show an elapsed lease TTL as unknown: the lease is not polled while this pane is hidden, and may have been
         // renewed.
-        Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time))
+        Optional<Duration> left = expiration
+                .map(time -> Duration.between(clock.instant(), time))
                 .filter(time -> leaseRow.isEmpty() || !time.isNegative());
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
@@ -250,7 +251,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         return switch (failed.result()) {
             case WriteOutcome.Applied _ -> "";
             case WriteOutcome.Conflict _ ->
-                failed.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
+                failed.conflictText().map(text -> text.describe(texts)).orElseGet(() -> texts.get("ttl.conflict"));
             case WriteOutcome.Rejected(EtcdException reason) -> failureMessages.apply(reason);
             case WriteOutcome.Unknown(EtcdException reason) -> failureMessages.apply(reason);
         };

@@ -72,7 +72,7 @@ public final class TtlViewModel {
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.path().equals(node.path())).isEmpty();
-        if (!shown.equals(Optional.of(node)) && !keepsTtl(node)) {
+        if (!shown.equals(Optional.of(node)) && !isTtlStillValid(node)) {
             expiration = node.expiration();
         }
         shown = Optional.of(node);
@@ -85,7 +85,7 @@ public final class TtlViewModel {
      * Whether the displayed TTL still applies to {@code node}. It does if the node is the same key with the same lease,
      * and was read without its expiration time.
      */
-    boolean keepsTtl(KeyNode node) {
+    boolean isTtlStillValid(KeyNode node) {
         return node.lease() != 0
                 && node.expiration().isEmpty()
                 && shown.filter(before -> before.path().equals(node.path()) && before.lease() == node.lease())
@@ -97,8 +97,8 @@ public final class TtlViewModel {
         expiration = Optional.of(newExpiration);
     }
 
-    public void set(Duration time, Notice notice) {
-        shown.ifPresent(node -> change(node, time, notice));
+    public void set(Duration ttl, Notice notice) {
+        shown.ifPresent(node -> change(node, ttl, notice));
     }
 
     /** Attaches the key to an existing lease. */
@@ -122,13 +122,13 @@ public final class TtlViewModel {
         });
     }
 
-    private void change(KeyNode node, Duration time, Notice notice) {
+    private void change(KeyNode node, Duration ttl, Notice notice) {
         if (notice == Notice.QUIET) {
-            send(node, TtlRequests.refresh(node.stored(), time));
+            send(node, TtlRequests.refresh(node.stored(), ttl));
         } else if (TtlRequests.sendsLostBytes(node)) {
             state.set(new State.LostBytes());
         } else {
-            send(node, TtlRequests.set(node.stored(), time));
+            send(node, TtlRequests.set(node.stored(), ttl));
         }
     }
 

@@ -86,7 +86,7 @@ public final class EventsTool implements Tool {
         ToggleButton watch = ui.named("watch", new ToggleButton("", Icon.BELL.view()));
         watch.setTooltip(new Tooltip(page.text("menu.watch")));
         ObservableValue<TreePath> followed =
-                model.stateProperty().map(state -> state.place().key());
+                model.stateProperty().map(state -> state.watch().key());
         Runnable show = () -> watch.setSelected(isWatched(followed.getValue()));
         watch.setOnAction(_ -> {
             mark(followed.getValue());

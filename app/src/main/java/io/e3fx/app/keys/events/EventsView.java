@@ -39,9 +39,9 @@ final class EventsView extends BorderPane {
     private final Texts texts;
     private final Table<ObservedEvent> table;
     private final ComparisonView comparison;
-    private final Label place = Nodes.label("", "section-title");
+    private final Label scopeLabel = Nodes.label("", "section-title");
     private final Label past = Nodes.label("", "footer-text");
-    private final Button further = Nodes.rigid(new Button());
+    private final Button searchFurther = Nodes.unshrinkable(new Button());
 
     /** Creates the view, with the given buttons in its toolbar. */
     EventsView(Page page, EventsViewModel model, Node... buttons) {
@@ -61,21 +61,21 @@ final class EventsView extends BorderPane {
         Label hint = Nodes.shownWhen(
                 Nodes.paragraph(ui.text("hint"), "remark", "footer-text"),
                 comparison.visibleProperty().not());
-        List.of(place, past).forEach(Nodes::truncating);
-        further.setTooltip(new Tooltip(texts.get("past.further.tooltip")));
-        further.setOnAction(_ -> {
+        List.of(scopeLabel, past).forEach(Nodes::truncating);
+        searchFurther.setTooltip(new Tooltip(texts.get("past.further.tooltip")));
+        searchFurther.setOnAction(_ -> {
             table.requestFocus();
             model.searchFurther();
         });
-        HBox bar = Nodes.row("tool-head", place, Nodes.spacer());
+        HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer());
         bar.getChildren().addAll(buttons);
         setTop(bar);
         setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.62));
         setBottom(Nodes.shownWhen(
-                Nodes.row("tool-head", past, ui.id("further", further)),
+                Nodes.row("tool-head", past, ui.id("further", searchFurther)),
                 past.textProperty().isNotEmpty()));
         setMinHeight(0);
-        model.watchedProperty().bind(Nodes.onScreen(this));
+        model.visibleProperty().bind(Nodes.onScreen(this));
         page.scope().add(comparison::close);
         page.scope().watch(model.stateProperty(), this::show);
         page.scope().onChange(this::showSelected, table.selectedProperty());
@@ -94,16 +94,16 @@ final class EventsView extends BorderPane {
     }
 
     private void show(EventsViewModel.State state) {
-        String path = state.place().key().toString();
-        place.setText(texts.get(
-                state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
+        String path = state.watch().key().toString();
+        scopeLabel.setText(texts.get(
+                state.watch().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
         past.setText(state.isTruncated() ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past()));
 
         if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
-            further.setText(CoverageTexts.action(coverage, texts));
-            Nodes.show(further, !state.isTruncated() && !coverage.isExhaustive());
+            searchFurther.setText(CoverageTexts.action(coverage, texts));
+            Nodes.show(searchFurther, !state.isTruncated() && !coverage.isExhaustive());
         } else {
-            Nodes.show(further, false);
+            Nodes.show(searchFurther, false);
         }
         table.setRows(state.events());
     }

@@ -40,20 +40,20 @@ public final class EventsViewModel {
     /**
      * The displayed events. Immutable.
      *
-     * @param place the key or subtree that they belong to
+     * @param watch the key or subtree that they belong to
      * @param events newest first
      * @param isTruncated whether older events were dropped because there were too many
      */
-    public record State(Watch place, List<ObservedEvent> events, boolean isTruncated, Past past) {}
+    public record State(Watch watch, List<ObservedEvent> events, boolean isTruncated, Past past) {}
 
     private final Optional<PastKeys> history;
     private final InstantSource clock;
     private final Latest reading;
-    private final BooleanProperty watched = new SimpleBooleanProperty(false);
+    private final BooleanProperty visible = new SimpleBooleanProperty(false);
     private final BooleanProperty paused = new SimpleBooleanProperty(false);
     private final EventRing all;
     private final ReadOnlyObjectWrapper<State> state;
-    private Watch place;
+    private Watch watch;
     private EventRing listed;
     private Past past;
     private Instant seenSince;
@@ -75,14 +75,14 @@ public final class EventsViewModel {
         this.history = history;
         this.clock = clock;
         reading = new Latest(background);
-        place = Watch.subtree(top);
-        all = new EventRing(place);
-        listed = new EventRing(place);
+        watch = Watch.subtree(top);
+        all = new EventRing(watch);
+        listed = new EventRing(watch);
         seenSince = clock.instant();
         past = new Past.Unavailable(seenSince);
-        state = new ReadOnlyObjectWrapper<>(new State(place, List.of(), false, past));
+        state = new ReadOnlyObjectWrapper<>(new State(watch, List.of(), false, past));
         paused.subscribe(_ -> show());
-        watched.subscribe(_ -> refresh());
+        visible.subscribe(_ -> refresh());
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -95,13 +95,13 @@ public final class EventsViewModel {
     }
 
     /** Whether the view is visible. While it is hidden, the history is not read and the event list is not built. */
-    public BooleanProperty watchedProperty() {
-        return watched;
+    public BooleanProperty visibleProperty() {
+        return visible;
     }
 
     /** Lists the events of this key or subtree. */
     public void follow(Watch next) {
-        place = next;
+        watch = next;
         listed = new EventRing(next);
         all.newestFirst().reversed().forEach(listed::add);
         past = new Past.Unavailable(all.isTruncated() ? oldestSeen() : seenSince);
@@ -113,7 +113,7 @@ public final class EventsViewModel {
 
     /** Reads the history again, over more revisions. */
     public void searchFurther() {
-        maxRevisions = KeyHistory.further(maxRevisions);
+        maxRevisions = KeyHistory.nextMaxRevisions(maxRevisions);
         isPastWanted = true;
         paused.set(false);
         refresh();
@@ -172,15 +172,15 @@ public final class EventsViewModel {
      * is visible.
      */
     private void refresh() {
-        if (!watched.get() && past instanceof Past.Reading) {
+        if (!visible.get() && past instanceof Past.Reading) {
             reading.cancel();
             isPastWanted = true;
         }
-        if (watched.get() && isPastWanted && history.isPresent()) {
+        if (visible.get() && isPastWanted && history.isPresent()) {
             isPastWanted = false;
             past = new Past.Reading();
             PastKeys keys = history.get();
-            Watch wanted = place;
+            Watch wanted = watch;
             long revisions = maxRevisions;
             reading.request(() -> keys.changes(wanted, revisions), this::applyHistory, failure -> {
                 past = new Past.Failed(failure);
@@ -197,8 +197,8 @@ public final class EventsViewModel {
     }
 
     private void show() {
-        if (watched.get() && !paused.get()) {
-            state.set(new State(place, listed.newestFirst(), listed.isTruncated(), past));
+        if (visible.get() && !paused.get()) {
+            state.set(new State(watch, listed.newestFirst(), listed.isTruncated(), past));
         }
     }
 }

@@ -151,10 +151,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
     @Override
     void show(Deletions found) {
         all = found.deletions();
-        String what = found.isCut()
+        String what = found.isTruncated()
                 ? ui.text("cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
                 : ui.text(all.isEmpty() ? "none" : "about");
-        showCoverage(what, found.coverage(), found.isCut());
+        showCoverage(what, found.coverage(), found.isTruncated());
         filter(Duration.ZERO);
     }
 
@@ -200,14 +200,14 @@ final class DeletedDialog extends PastDialog<Deletions> {
     }
 
     /** Returns the selected keys or, if no key is selected, all keys of the selected deletions. */
-    private List<DeletedKey> wanted() {
+    private List<DeletedKey> selectedOrAllKeys() {
         return keys.getSelectionModel().isEmpty()
                 ? keys.getItems()
                 : keys.getSelectionModel().getSelectedItems();
     }
 
     private void showSummary() {
-        List<DeletedKey> wanted = List.copyOf(wanted());
+        List<DeletedKey> wanted = List.copyOf(selectedOrAllKeys());
         keysToRestore.set(wanted.stream().map(DeletedKey::key).toList());
         String leaseNote = wanted.stream().anyMatch(DeletedKey::hasLease) ? page.text("restore.lease") : "";
         summary.setText(ui.texts().join(ui.text("summary", wanted.size(), valueBytes(wanted)), leaseNote));
@@ -226,8 +226,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * Restoring that path then restores them all.
      */
     private void browse() {
-        DeletedKey first = wanted().getFirst();
-        TreePath common = commonPath(first.key(), wanted().getLast().key());
+        DeletedKey first = selectedOrAllKeys().getFirst();
+        TreePath common = commonPath(first.key(), selectedOrAllKeys().getLast().key());
         close();
         travel.accept(common, first.lastRevision());
     }
@@ -242,7 +242,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     @Override
     protected void send() {
-        restore(wanted());
+        restore(selectedOrAllKeys());
     }
 
     /**

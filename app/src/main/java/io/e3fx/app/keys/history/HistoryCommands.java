@@ -105,7 +105,7 @@ public final class HistoryCommands {
         JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
         new HistoryDialog(page, key, this::travelTo, keys, () -> {
                     cluster.readLive();
-                    operations.done(page.text("history.done", key), keys.number());
+                    operations.done(page.text("history.done", key), keys.entryNumber());
                     cluster.keys().reveal(key);
                 })
                 .show();

@@ -98,9 +98,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         changes.getItems().setAll(found);
         changes.getSelectionModel().select(Math.min(1, found.size() - 1));
         showCoverage(
-                found.isEmpty() ? ui.text("none") : result.isCut() ? page.text("past.cut") : "",
+                found.isEmpty() ? ui.text("none") : result.isTruncated() ? page.text("past.cut") : "",
                 result.coverage(),
-                result.isCut());
+                result.isTruncated());
     }
 
     private Optional<Event> selected() {
@@ -111,7 +111,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         return selected().map(change -> change.node().lease()).orElse(0L);
     }
 
-    private Event now() {
+    private Event latestChange() {
         return changes.getItems().getFirst();
     }
 
@@ -121,15 +121,15 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
-        action().setDisable(then.isEmpty() || selected().equals(Optional.of(now())));
-        Nodes.show(leaseNote, selectedLease() != 0 && now().isDelete());
+        action().setDisable(then.isEmpty() || selected().equals(Optional.of(latestChange())));
+        Nodes.show(leaseNote, selectedLease() != 0 && latestChange().isDelete());
         if (selected().isPresent()) {
             comparison.show(
                     ui.text(
-                            now().isDelete() ? "difference.gone" : "difference",
-                            Texts.number(now().node().modRevision())),
+                            latestChange().isDelete() ? "difference.gone" : "difference",
+                            Texts.number(latestChange().node().modRevision())),
                     then.orElse(Bytes.EMPTY),
-                    now().node().value().orElse(Bytes.EMPTY));
+                    latestChange().node().value().orElse(Bytes.EMPTY));
         }
     }
 
@@ -137,8 +137,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     protected void send() {
         Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
         long lease = selectedLease();
-        long newest = now().node().modRevision();
-        boolean isGone = now().isDelete();
+        long newest = latestChange().node().modRevision();
+        boolean isGone = latestChange().isDelete();
         showError("");
         action().setDisable(true);
         page.context()

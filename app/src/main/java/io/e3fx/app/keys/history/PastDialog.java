@@ -41,7 +41,7 @@ abstract class PastDialog<R> extends RequestDialog {
     final ObjectProperty<List<TreePath>> keysToRestore = new SimpleObjectProperty<>(List.of());
     private final Latest latest;
     private final Label message;
-    private final Button further;
+    private final Button searchFurther;
     private final ProgressBar progress = new ProgressBar();
     private int searchCount;
     private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
@@ -62,10 +62,10 @@ abstract class PastDialog<R> extends RequestDialog {
         Controls shared = new Controls(ui.texts(), "past");
         latest = new Latest(page.context().background());
         message = shared.label("sentence", "dialog-sentence");
-        further = shared.button("further", Icon.HISTORY, this::searchFurther);
+        searchFurther = shared.button("further", Icon.HISTORY, this::searchFurther);
         shared.named("progress", progress, Styles.SMALL).setMaxWidth(Double.MAX_VALUE);
         content().getStyleClass().add("past");
-        content().getChildren().addAll(message, progress, further);
+        content().getChildren().addAll(message, progress, searchFurther);
         action().setDisable(true);
         denyWhen(keysToRestore.flatMap(keys -> page.availability().denial(Need.RESTORE, keys)));
         widen();
@@ -77,7 +77,7 @@ abstract class PastDialog<R> extends RequestDialog {
     final void read() {
         message.setText(page.text("past.reading"));
         Nodes.show(progress, true);
-        Nodes.show(further, false);
+        Nodes.show(searchFurther, false);
         int search = ++searchCount;
         FxMailbox mailbox = page.context().background().mailbox();
         LongConsumer showCount = count -> mailbox.post(() -> {
@@ -100,7 +100,7 @@ abstract class PastDialog<R> extends RequestDialog {
     }
 
     private void searchFurther() {
-        maxRevisions = KeyHistory.further(maxRevisions);
+        maxRevisions = KeyHistory.nextMaxRevisions(maxRevisions);
         firstFocus().requestFocus();
         read();
     }
@@ -112,14 +112,14 @@ abstract class PastDialog<R> extends RequestDialog {
      * Shows which revisions were searched.
      *
      * @param about a sentence about the result, or empty
-     * @param isCut whether the result is at its size limit, so that searching older revisions would add nothing
+     * @param isTruncated whether the result is at its size limit, so that searching older revisions would add nothing
      */
-    final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isCut) {
+    final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isTruncated) {
         Texts texts = ui.texts();
         message.setText(texts.join(about, CoverageTexts.message(coverage, texts)));
         Nodes.show(progress, false);
-        further.setText(CoverageTexts.action(coverage, texts));
-        Nodes.show(further, !isCut && !coverage.isExhaustive());
+        searchFurther.setText(CoverageTexts.action(coverage, texts));
+        Nodes.show(searchFurther, !isTruncated && !coverage.isExhaustive());
     }
 
     private void showProblem(EtcdException failure) {

@@ -29,7 +29,7 @@ final class RevisionBar extends VBox {
     private final Slider slider = new Slider();
     private final Label age = Nodes.label("", "revision-age");
     private final Label message = Nodes.paragraph("");
-    private final Button further;
+    private final Button searchFurther;
     private final Button oldest;
     private long shownRevision;
     private boolean isUpdating;
@@ -51,7 +51,7 @@ final class RevisionBar extends VBox {
                 model.moveTo(Math.round(value.doubleValue()));
             }
         });
-        further = new Controls(texts, "past").button("further", Icon.SEARCH, () -> {
+        searchFurther = new Controls(texts, "past").button("further", Icon.SEARCH, () -> {
             // Move the focus away, because this button is about to be hidden.
             focus();
             model.searchFurther();
@@ -72,7 +72,7 @@ final class RevisionBar extends VBox {
                 age,
                 leave);
         Button deleted = button("deleted", AppCommand.DELETED);
-        HBox changes = new HBox(message, ui.id("further", further), oldest, Nodes.spacer(), deleted, restore);
+        HBox changes = new HBox(message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
         getChildren().addAll(position, changes);
         Nodes.onKey(this, KeyCode.ESCAPE, leave::fire);
         model.stateProperty().subscribe(this::show);
@@ -99,12 +99,12 @@ final class RevisionBar extends VBox {
         }
         age.setText(ui.text("age", state.newest() - state.revision()));
         message.setText(state.message());
-        Nodes.show(further, state.canSearch());
+        Nodes.show(searchFurther, state.canSearch());
         Nodes.show(oldest, state.isCompacted());
     }
 
     private Button button(String id, AppCommand command) {
-        Button button = button(id, command.icon().orElse(Icon.DELETE), command.text(), () -> commands.run(command));
+        Button button = button(id, command.icon().orElse(Icon.DELETE), command.textKey(), () -> commands.run(command));
         button.disableProperty().bind(commands.enabledProperty(command).not());
         command.shortcut()
                 .ifPresent(keys -> button.setTooltip(

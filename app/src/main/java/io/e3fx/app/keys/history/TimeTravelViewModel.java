@@ -47,7 +47,7 @@ final class TimeTravelViewModel {
     }
 
     /** The delay before a revision is read, so that dragging the slider or holding a key reads only the last one. */
-    private static final Duration QUIET = Duration.ofMillis(250);
+    private static final Duration DEBOUNCE = Duration.ofMillis(250);
 
     /** How often to check for a compaction, which no watch event reports. */
     private static final Duration COMPACTION_POLL = Duration.ofSeconds(5);
@@ -106,7 +106,7 @@ final class TimeTravelViewModel {
 
     void moveTo(long wanted) {
         revision = Math.max(1, wanted);
-        open(revision, QUIET, () -> {});
+        open(revision, DEBOUNCE, () -> {});
         publish("");
     }
 
@@ -146,17 +146,17 @@ final class TimeTravelViewModel {
         publish("");
     }
 
-    private void open(long wanted, Duration quiet, Runnable opened) {
+    private void open(long wanted, Duration delay, Runnable opened) {
         pendingStep = 0;
         readRange(
-                quiet,
+                delay,
                 () -> {
                     long asked = wanted > 0 ? wanted : Math.max(1, newest + wanted);
                     revision = Math.clamp(asked, oldest, newest);
                     notice = asked == revision
                             ? ""
                             : texts.get(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
-                    if (revision != shown()) {
+                    if (revision != shownRevision()) {
                         cluster.readFrom(new KeySource.Past(revision, revisions.keysAt(revision)));
                     }
                     poll();
@@ -164,7 +164,7 @@ final class TimeTravelViewModel {
                 },
                 failure -> {
                     page.host().warn(page.context().failureMessages().apply(failure));
-                    revision = shown();
+                    revision = shownRevision();
                     poll();
                 });
     }
@@ -176,10 +176,10 @@ final class TimeTravelViewModel {
         }
     }
 
-    private void readRange(Duration quiet, Runnable done, Consumer<EtcdException> failed) {
+    private void readRange(Duration delay, Runnable done, Consumer<EtcdException> failed) {
         long known = oldest;
         checking.request(
-                quiet,
+                delay,
                 () -> revisions.available(known),
                 range -> {
                     oldest = range.oldest();
@@ -189,7 +189,7 @@ final class TimeTravelViewModel {
                 failed);
     }
 
-    private long shown() {
+    private long shownRevision() {
         return cluster.source() instanceof KeySource.Past past ? past.revision() : 0;
     }
 
@@ -223,7 +223,7 @@ final class TimeTravelViewModel {
 
     private void mark() {
         marking.cancel();
-        long since = shown();
+        long since = shownRevision();
         if (log.hasChangesAfter(since)) {
             List<KeyChange> known = List.copyOf(log.changes());
             marking.run(
@@ -278,7 +278,7 @@ final class TimeTravelViewModel {
 
     private void publish(String newNotice) {
         notice = newNotice;
-        boolean isShown = revision > 0 && revision == shown();
+        boolean isShown = revision > 0 && revision == shownRevision();
         boolean canSearch = isShown
                 && revision >= oldest
                 && !log.isReading()

@@ -24,7 +24,7 @@ import javafx.scene.control.TextField;
 /** The side of a comparison that is read from a directory of any open cluster, including the current one. */
 final class ClusterSide implements ComparisonSide {
 
-    private final ShownCluster here;
+    private final ShownCluster currentCluster;
     private final PageHost host;
     private final Texts texts;
     private final ComboBox<ShownCluster> cluster = new ComboBox<>();
@@ -35,19 +35,19 @@ final class ClusterSide implements ComparisonSide {
      *
      * @param host provides all open clusters, including the current one
      */
-    ClusterSide(ShownCluster here, PageHost host, Texts texts) {
-        this.here = here;
+    ClusterSide(ShownCluster currentCluster, PageHost host, Texts texts) {
+        this.currentCluster = currentCluster;
         this.host = host;
         this.texts = texts;
         cluster.setId("compare-cluster");
         cluster.getItems().setAll(host.clusters());
         cluster.setConverter(Controls.converter(this::title));
         cluster.setValue(host.clusters().stream()
-                .filter(other -> !other.equals(here))
+                .filter(other -> !other.equals(currentCluster))
                 .findFirst()
-                .orElse(here));
+                .orElse(currentCluster));
         directory.setId("compare-directory");
-        directory.setText(here.selectedDirectory().toString());
+        directory.setText(currentCluster.selectedDirectory().toString());
     }
 
     @Override
@@ -70,12 +70,12 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(TreePlanner planner, String targetDirectory, Scope scope) {
+    public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String targetDirectory, Scope scope) {
         ShownCluster there = cluster.getValue();
         Transfer.Route route = new Transfer.Route(
-                access(there).path(directory.getText()), access(here).path(targetDirectory));
+                access(there).path(directory.getText()), access(currentCluster).path(targetDirectory));
         return Optional.of(() -> planner.compareDirectory(
-                there.access(), OperationCommands.copyKind(there.session(), here.session()), route, scope));
+                there.access(), OperationCommands.copyKind(there.session(), currentCluster.session()), route, scope));
     }
 
     @Override
@@ -93,6 +93,6 @@ final class ClusterSide implements ComparisonSide {
     }
 
     private String title(ShownCluster one) {
-        return one.equals(here) ? texts.get("compare.with.same", host.title(one)) : host.title(one);
+        return one.equals(currentCluster) ? texts.get("compare.with.same", host.title(one)) : host.title(one);
     }
 }

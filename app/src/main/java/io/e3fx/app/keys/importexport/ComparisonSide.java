@@ -22,7 +22,7 @@ interface ComparisonSide {
      *
      * @param directory the destination directory, as typed
      */
-    Optional<Callable<Differences>> reading(TreePlanner planner, String directory, Scope scope);
+    Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope);
 
     /**
      * Returns the subject for the title of the task that applies the differences. The subject names the source, the

@@ -37,7 +37,7 @@ final class DifferencesDialog extends RequestDialog {
     private final boolean isReadOnly;
     private final BiConsumer<String, Plan> start;
     private final TextField directory = new TextField();
-    private final CheckBox both;
+    private final CheckBox includeTargetOnly;
     private final Label warnings = message("");
 
     /**
@@ -66,13 +66,13 @@ final class DifferencesDialog extends RequestDialog {
                 Nodes.grow(new DifferencesView(model, page.session().access().separator(), texts, comparison));
         directory.setId("differences-directory");
         directory.setText(page.cluster().selectedDirectory().toString());
-        both = page.controls("differences").checkBox("both", scope == Scope.BOTH);
+        includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);
         HBox fields = new HBox(side.fields().toArray(Node[]::new));
         fields.getStyleClass().add("differences-fields");
         append(fields);
         if (!side.isFixed()) {
             fields.getChildren().add(field(texts.get(side.name() + ".here"), directory));
-            append(both);
+            append(includeTargetOnly);
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);
@@ -86,7 +86,7 @@ final class DifferencesDialog extends RequestDialog {
                 .orElse(Optional.empty()));
         side.onChange(model::reset);
         directory.textProperty().subscribe((_, _) -> model.reset());
-        both.selectedProperty().subscribe((_, _) -> model.reset());
+        includeTargetOnly.selectedProperty().subscribe((_, _) -> model.reset());
         onClosed(view::close);
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         scope().add(model.selectedProperty().subscribe(_ -> showAction()));
@@ -111,8 +111,8 @@ final class DifferencesDialog extends RequestDialog {
             });
             return;
         }
-        Optional<Callable<Differences>> reading =
-                side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.SOURCE_ONLY);
+        Optional<Callable<Differences>> reading = side.comparisonTask(
+                planner, directory.getText(), includeTargetOnly.isSelected() ? Scope.BOTH : Scope.SOURCE_ONLY);
         reading.ifPresentOrElse(model::compare, () -> showError(texts.get(side.name() + ".missing")));
     }
 
@@ -147,7 +147,7 @@ final class DifferencesDialog extends RequestDialog {
         int updated = selected.count(KeyTally.Effect.UPDATE);
         return side.isFixed()
                 ? texts.get("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)
-                : selected.planned(texts);
+                : selected.plannedText(texts);
     }
 
     private String reason(State state) {

@@ -63,7 +63,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         table = ui.<Row>table("table", "accessible")
                 .column("kind", 110, row -> ui.text(row.difference().kind().name()), this::drawKind)
                 .column("key", 460, row -> row.difference().key().toString(separator))
-                .column("here", 145, row -> here(row.difference()))
+                .column("here", 145, row -> targetPreview(row.difference()))
                 .column("wanted", 145, row -> preview(row.difference().wanted()));
         Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
         getChildren().addAll(summary, losses, all, table, comparison);
@@ -88,11 +88,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 .set(row.difference().kind().isApplicable() && !row.included().get());
     }
 
-    private String here(KeyDifference difference) {
+    private String targetPreview(KeyDifference difference) {
         return difference
                 .blocker()
                 .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))
-                .orElseGet(() -> preview(difference.here()));
+                .orElseGet(() -> preview(difference.current()));
     }
 
     private String preview(Optional<KeyEntry> node) {
@@ -149,7 +149,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                         .map(Row::difference)
                         .filter(row -> row.kind() == kind && kind == Kind.BLOCKED)
                         .findFirst()
-                        .map(this::here)
+                        .map(this::targetPreview)
                         .orElse(""));
     }
 
@@ -159,7 +159,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
                 texts.get("differences.compare", row.key().toString(separator)),
-                value(row.here()),
+                value(row.current()),
                 value(row.wanted())));
     }
 

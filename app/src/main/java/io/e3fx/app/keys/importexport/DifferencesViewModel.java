@@ -116,7 +116,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     private void count(KeyTally.Effect effect, int change) {
-        selected.set(selected.get().and(KeyTally.of(effect, change)));
+        selected.set(selected.get().plus(KeyTally.of(effect, change)));
     }
 
     /** Selects or deselects all applicable differences. */
@@ -132,7 +132,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     public Optional<Plan> plan() {
         return state.get() instanceof State.Found(Differences differences, var rows)
                         && !selected.get().equals(KeyTally.NONE)
-                ? Optional.of(differences.runFor(rows.stream()
+                ? Optional.of(differences.planFor(rows.stream()
                         .filter(row -> row.included().get())
                         .map(row -> row.difference().key())
                         .collect(Collectors.toSet())))

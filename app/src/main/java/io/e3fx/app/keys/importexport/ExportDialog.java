@@ -34,11 +34,11 @@ final class ExportDialog extends RequestDialog {
     private final PageHost host;
     private final String name;
     private final ComboBox<FileFormat> format;
-    private final PathField place;
+    private final PathField destination;
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
-    private final TextArea beginning = new FormArea();
-    private Optional<Path> replaced = Optional.empty();
+    private final TextArea preview = new FormArea();
+    private Optional<Path> fileToOverwrite = Optional.empty();
 
     /** Starts reading the given keys and directories, which must not overlap. */
     ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, PageContext context) {
@@ -51,13 +51,13 @@ final class ExportDialog extends RequestDialog {
         Controls ui = new Controls(texts, "export");
         format = ui.choice("format", List.of(FileFormat.values()));
         format.valueProperty().bindBidirectional(model.formatProperty());
-        place = new PathField("export-place", texts);
-        place.addChooser("connect.choose", this::choose);
+        destination = new PathField("export-place", texts);
+        destination.addChooser("connect.choose", this::choose);
         summary.setWrapText(true);
         losses = new LossesView(texts);
 
-        beginning.setEditable(false);
-        beginning.setPrefRowCount(10);
+        preview.setEditable(false);
+        preview.setPrefRowCount(10);
 
         append(
                 Nodes.label(
@@ -66,11 +66,11 @@ final class ExportDialog extends RequestDialog {
                 field(texts.get("export.format"), format),
                 ui.id("summary", summary),
                 losses,
-                ui.field("beginning", beginning, "code-input"),
-                field(texts.get("export.place"), place));
+                ui.field("beginning", preview, "code-input"),
+                field(texts.get("export.place"), destination));
         onClosed(model::close);
-        scope().add(format.valueProperty().subscribe(this::propose));
-        scope().add(place.typed().textProperty().subscribe(_ -> setActionText("export.action")));
+        scope().add(format.valueProperty().subscribe(this::suggestPath));
+        scope().add(destination.textField().textProperty().subscribe(_ -> setActionText("export.action")));
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         content().getStyleClass().add("exchange");
         widen();
@@ -85,17 +85,17 @@ final class ExportDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        Optional<Path> path = place.path();
+        Optional<Path> path = destination.path();
         if (path.isEmpty()) {
             showError(texts.get("export.place.wrong"));
-        } else if (Files.exists(path.get()) && !replaced.equals(path)) {
+        } else if (Files.exists(path.get()) && !fileToOverwrite.equals(path)) {
             if (format.getValue() == FileFormat.FOLDER || Files.isDirectory(path.get())) {
                 showError(texts.get("export.exists"));
                 return;
             }
             showError(texts.get("export.replace.sentence"));
             setActionText("export.replace");
-            replaced = path;
+            fileToOverwrite = path;
         } else {
             model.write(path.get(), this::written);
         }
@@ -113,22 +113,23 @@ final class ExportDialog extends RequestDialog {
     }
 
     private void setActionText(String action) {
-        replaced = Optional.empty();
+        fileToOverwrite = Optional.empty();
         action().setText(texts.get(action));
     }
 
     private void choose() {
-        Optional<Path> selected = place.saveFile(host.window());
+        Optional<Path> selected = destination.saveFile(host.window());
         if (selected.isPresent() && format.getValue() != FileFormat.FOLDER) {
-            replaced = selected;
+            fileToOverwrite = selected;
         }
     }
 
     /** Changes the destination's file extension to match the format, and keeps the rest of the path. */
-    private void propose(FileFormat wanted) {
-        Path path = place.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
+    private void suggestPath(FileFormat wanted) {
+        Path path = destination.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
-        place.typed()
+        destination
+                .textField()
                 .setText(path.toString().replaceFirst("(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
     }
 
@@ -147,7 +148,7 @@ final class ExportDialog extends RequestDialog {
             case State.Ready ready -> {
                 summary.setText(summary(ready));
                 losses.show(ready.losses());
-                beginning.setText(ready.beginning());
+                preview.setText(ready.preview());
                 if (ready.keyCount() > 0) {
                     showError("");
                 }

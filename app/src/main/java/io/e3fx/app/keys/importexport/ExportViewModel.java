@@ -46,19 +46,19 @@ public final class ExportViewModel implements AutoCloseable {
          * The keys are ready to be written.
          *
          * @param revision the revision at which they were read; absent for the v2 API
-         * @param beginning a preview of the start of the file
+         * @param preview a preview of the start of the file
          */
-        record Ready(int keyCount, OptionalLong revision, Losses losses, String beginning) implements State {}
+        record Ready(int keyCount, OptionalLong revision, Losses losses, String preview) implements State {}
 
         record Writing(int writtenCount, int keyCount) implements State {}
     }
 
     public sealed interface Written {
         /** The file or folder is complete. */
-        record Done(Path place) implements Written {}
+        record Done(Path destination) implements Written {}
 
         /** The target already exists and was left unchanged. */
-        record Exists(String place) implements Written {}
+        record Exists(String destination) implements Written {}
 
         /** An I/O error; the target is unchanged. */
         record Failed(String details) implements Written {}
@@ -86,7 +86,7 @@ public final class ExportViewModel implements AutoCloseable {
         format.subscribe((_, now) -> {
             if (!export.map(Export::format).equals(Optional.of(now))) {
                 isFormatSelected = true;
-                fit();
+                prepareExport();
             }
         });
     }
@@ -113,12 +113,12 @@ public final class ExportViewModel implements AutoCloseable {
             return () -> {
                 revision = at;
                 isRead = true;
-                fit();
+                prepareExport();
             };
         });
     }
 
-    private void fit() {
+    private void prepareExport() {
         if (!isRead) {
             return;
         }
@@ -127,13 +127,13 @@ public final class ExportViewModel implements AutoCloseable {
         dropExport();
         state.set(new State.Preparing());
         run(() -> {
-            Export fitted = selected.map(one -> ExportAdapter.fit(all, one, separator))
-                    .orElseGet(() -> ExportAdapter.fitEveryKey(all, separator));
-            String beginning = fitted.preview();
+            Export prepared = selected.map(one -> ExportAdapter.adapt(all, one, separator))
+                    .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
+            String preview = prepared.preview();
             return () -> {
-                export = Optional.of(fitted);
-                format.set(fitted.format());
-                state.set(new State.Ready(fitted.keyCount(), revision, fitted.losses(), beginning));
+                export = Optional.of(prepared);
+                format.set(prepared.format());
+                state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview));
             };
         });
     }
@@ -164,24 +164,24 @@ public final class ExportViewModel implements AutoCloseable {
     /**
      * Writes the keys, if they are ready.
      *
-     * @param place the file, or the folder to create
+     * @param destination the file, or the folder to create
      */
-    public void write(Path place, Consumer<? super Written> done) {
+    public void write(Path destination, Consumer<? super Written> done) {
         if (state.get() instanceof State.Ready ready) {
-            Export fitted = export.orElseThrow();
+            Export prepared = export.orElseThrow();
             state.set(new State.Writing(0, ready.keyCount()));
             IntConsumer progress = progress(count -> new State.Writing(count, ready.keyCount()));
-            work.run(() -> write(fitted, place, progress), result -> {
+            work.run(() -> write(prepared, destination, progress), result -> {
                 state.set(ready);
                 done.accept(result);
             });
         }
     }
 
-    private static Written write(Export fitted, Path place, IntConsumer progress) {
+    private static Written write(Export prepared, Path destination, IntConsumer progress) {
         try {
-            fitted.write(place, progress);
-            return new Written.Done(place);
+            prepared.write(destination, progress);
+            return new Written.Done(destination);
         } catch (FileAlreadyExistsException e) {
             return new Written.Exists(e.getFile());
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
@@ -210,7 +210,7 @@ public final class ExportViewModel implements AutoCloseable {
 
     private void dropExport() {
         work.cancel();
-        export.ifPresent(fitted -> release(fitted::close));
+        export.ifPresent(prepared -> release(prepared::close));
         export = Optional.empty();
     }
 

@@ -19,34 +19,34 @@ import javafx.stage.Window;
 /** The side of a comparison that is read from a file or a folder of files. */
 final class FileSide implements ComparisonSide {
 
-    private final PathField place;
+    private final PathField pathField;
     private final KeyNaming naming;
     private final Texts texts;
 
     FileSide(Window owner, KeyNaming naming, Texts texts) {
         this.naming = naming;
         this.texts = texts;
-        place = new PathField("import-file", texts);
-        place.addChooser("connect.choose", () -> place.openFile(owner));
-        place.addChooser("import.folder", () -> place.openFolder(owner));
+        pathField = new PathField("import-file", texts);
+        pathField.addChooser("connect.choose", () -> pathField.openFile(owner));
+        pathField.addChooser("import.folder", () -> pathField.openFolder(owner));
     }
 
     @Override
     public List<Node> fields() {
         Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
-        VBox field = RequestDialog.field(texts.get("import.file"), place);
+        VBox field = RequestDialog.field(texts.get("import.file"), pathField);
         field.getChildren().add(kinds);
         return List.of(field);
     }
 
     @Override
     public void onChange(Runnable action) {
-        place.typed().textProperty().subscribe((_, _) -> action.run());
+        pathField.textField().textProperty().subscribe((_, _) -> action.run());
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(TreePlanner planner, String directory, Scope scope) {
-        return place.path().map(file -> () -> planner.compareFile(file, naming, directory, scope));
+    public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
+        return pathField.path().map(file -> () -> planner.compareFile(file, naming, directory, scope));
     }
 
     @Override

@@ -41,7 +41,8 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
     }
 
     @Override
-    public Optional<Callable<Differences>> reading(TreePlanner planner, String directory, TreePlanner.Scope scope) {
+    public Optional<Callable<Differences>> comparisonTask(
+            TreePlanner planner, String directory, TreePlanner.Scope scope) {
         return Optional.of(() -> {
             if (!session.isSnapshot()) {
                 return planner.compareRevision(source.keys(), paths);
@@ -55,7 +56,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
      * can replace leases that no longer exist.
      */
     private Differences compareSnapshotRevision(TreePlanner planner) throws EtcdException, InterruptedException {
-        ReadBounds bounds = OperationCommands.limits().planned();
+        ReadBounds bounds = OperationCommands.limits().readBounds();
         List<Subtree> sources = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;

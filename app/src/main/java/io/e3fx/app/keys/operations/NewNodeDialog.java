@@ -127,22 +127,22 @@ public final class NewNodeDialog extends RequestDialog {
             path.requestFocus();
             return;
         }
-        Optional<Ttl> time = time();
-        if (time.isEmpty()) {
+        Optional<Ttl> newTtl = parseTtl();
+        if (newTtl.isEmpty()) {
             showError(text("new.ttl.wrong"));
             ttl.requestFocus();
             return;
         }
         action().setDisable(true);
-        Write write = write(key, Bytes.of(value.getText()), time.get());
+        Write write = write(key, Bytes.of(value.getText()), newTtl.get());
         context.background().run(() -> access.write(write), this::showResult);
     }
 
-    private Write write(TreePath key, Bytes newValue, Ttl time) {
+    private Write write(TreePath key, Bytes newValue, Ttl newTtl) {
         return switch (kind) {
-            case KEY -> Write.create(key.key(), newValue, time);
-            case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);
-            case IN_ORDER -> new CreateInOrder(key.key(), newValue, time);
+            case KEY -> Write.create(key.key(), newValue, newTtl);
+            case DIRECTORY -> V2Writes.putDirectory(key, newTtl, Guard.Existence.MUST_NOT_EXIST);
+            case IN_ORDER -> new CreateInOrder(key.key(), newValue, newTtl);
         };
     }
 
@@ -160,7 +160,7 @@ public final class NewNodeDialog extends RequestDialog {
         }
     }
 
-    private Optional<Ttl> time() {
+    private Optional<Ttl> parseTtl() {
         String typed = ttl.getText().strip();
         Optional<Long> lease = connection.has(Trait.LEASES) ? Lease.id(typed) : Optional.empty();
         if (lease.isPresent()) {

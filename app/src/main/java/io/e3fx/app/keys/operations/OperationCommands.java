@@ -124,7 +124,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .shown()
                 .filter(node -> paths.equals(List.of(node.path()))
                         || (node instanceof KeyRow
-                                && paths.equals(List.of(node.path().own()))));
+                                && paths.equals(List.of(node.path().asOwnKey()))));
         if (shown.isPresent()) {
             delete(List.of(shown.get()));
         } else {
@@ -155,7 +155,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
                     @Override
                     public void deleted(KeyNode key) {
-                        done(context.texts().get("delete.done", key.path().toString()), keys.number());
+                        done(context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
                         cluster.keys().reveal(key.path().parent());
                     }
 
@@ -187,7 +187,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         List<EtcdException> failures = new ArrayList<>();
         for (TreePath path : paths) {
             try {
-                (path.isOwn() ? access.getAt(path.plain()) : access.findInTree(path)).ifPresent(nodes::add);
+                (path.isOwnKey() ? access.getAt(path.asPlainPath()) : access.findInTree(path)).ifPresent(nodes::add);
             } catch (EtcdException failure) {
                 failures.add(failure);
             }
@@ -278,7 +278,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 label,
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
                 report -> {
-                    showResult(label, report, keys.number());
+                    showResult(label, report, keys.entryNumber());
                     if (report.isAllDone()) {
                         whenAllDone.run();
                     }
@@ -304,7 +304,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String message, long number) {
         if (access.isUndoable(number) && undo.allows(number, Direction.UNDO)) {
-            host.offer(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
+            host.toastWithAction(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
             host.toast(message);
         }
@@ -332,7 +332,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!sources.isEmpty()) {
             TreePath place = sources.size() == 1
                     ? sources.getFirst()
-                    : sources.getFirst().plain().parent();
+                    : sources.getFirst().asPlainPath().parent();
             showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
         }
     }
@@ -343,7 +343,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             var _ = context.background()
                     .request(
                             () -> ExpiringKeys.find(access, paths),
-                            expiring -> askTtl(paths, expiring.isPossible()),
+                            expiring -> askTtl(paths, expiring.mayExist()),
                             failure -> host.warn(context.failureMessages().apply(failure)));
         }
     }
@@ -389,7 +389,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             host.warn(text("transfer.import.none"));
             return;
         }
-        TreePath first = sources.getFirst().plain();
+        TreePath first = sources.getFirst().asPlainPath();
         KeyAccess source = other.access();
 
         showTransferDialog(
@@ -398,7 +398,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         copyKind(other.session(), cluster.session()),
                         sources,
                         sources.size() == 1
-                                ? first.in(first.parent(), connection().separator())
+                                ? first.movedInto(first.parent(), connection().separator())
                                 : first.parent(),
                         true,
                         Optional.of(host.title(cluster))),
@@ -453,9 +453,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         TaskLabel label = new TaskLabel(
                 request.activity(),
                 request.sources().getFirst()
-                        + (request.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
+                        + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
                         + request.targetCluster().map(title -> title + " ").orElse("")
-                        + (request.isOne() ? target : target.parent()));
+                        + (request.isDestinationFullPath() ? target : target.parent()));
         run(label, plan, () -> cluster.keys().reveal(target));
     }
 

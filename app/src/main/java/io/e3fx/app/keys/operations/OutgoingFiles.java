@@ -86,7 +86,8 @@ public final class OutgoingFiles {
         Map<TreePath, Path> parents = new HashMap<>();
         for (KeyNode node : tree) {
             Path parent = parents.getOrDefault(node.path().parent(), folder);
-            Path place = free(parent, UserFiles.fileName(node.path().name().text()));
+            Path place =
+                    uniquePath(parent, UserFiles.fileName(node.path().name().text()));
             if (node instanceof DirectoryNode) {
                 parents.put(node.path(), place);
                 directories.add(place);
@@ -123,7 +124,7 @@ public final class OutgoingFiles {
      * Returns an unused file path. Two keys may map to the same file name, and some file systems ignore case and
      * Unicode normalization.
      */
-    private Path free(Path parent, String name) {
+    private Path uniquePath(Path parent, String name) {
         Path place = parent.resolve(name);
         while (!taken.add(
                 Normalizer.normalize(place.toString(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT))) {

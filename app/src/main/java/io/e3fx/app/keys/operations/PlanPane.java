@@ -59,7 +59,7 @@ final class PlanPane extends VBox {
             getChildren().add(message(warnings));
         }
         long blocked = plan.puts().stream()
-                .filter(item -> item.place() == TargetState.BLOCKED)
+                .filter(item -> item.targetState() == TargetState.BLOCKED)
                 .count();
         if (blocked > 0) {
             getChildren().add(message(texts.get("plan.blocked", blocked)));
@@ -100,9 +100,9 @@ final class PlanPane extends VBox {
 
     private void draw(Labeled cell, PlanRows.Row row) {
         PlanItem<?> item = row.item();
-        String note = switch (item.place()) {
+        String note = switch (item.targetState()) {
             case FREE -> "";
-            case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
+            case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.targetState());
             case BLOCKED ->
                 "   "
                         + ChangeTexts.blocked(
@@ -110,7 +110,7 @@ final class PlanPane extends VBox {
         };
         cell.setText(row.target() + note);
         cell.setGraphic(new IconView(
-                switch (item.place()) {
+                switch (item.targetState()) {
                     case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
                     case TAKEN -> Icon.WARNING;
                     case BLOCKED -> Icon.ERROR;

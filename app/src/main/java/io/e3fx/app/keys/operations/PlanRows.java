@@ -44,7 +44,7 @@ public final class PlanRows {
                     // Fall back to the directories: a copy to v2 turns a directory's placeholder key (KeyEntry.MARKER)
                     // into a directory.
                     case KeyRow row ->
-                        row.path().isOwn() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
+                        row.path().isOwnKey() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
                 };
                 if (item != null) {
                     rows.add(new Row(target, item));

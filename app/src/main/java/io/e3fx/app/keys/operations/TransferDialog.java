@@ -39,7 +39,7 @@ final class TransferDialog extends RequestDialog {
      * The input of the dialog.
      *
      * @param activity a move, a copy or a file import
-     * @param place the initial destination: the new path for one source, or the directory for several
+     * @param destination the initial destination: the new path for one source, or the directory for several
      * @param isComplete whether the destination is already known, so that the plan is shown immediately
      * @param targetCluster the name of the destination cluster, if it differs from the source
      */
@@ -47,14 +47,14 @@ final class TransferDialog extends RequestDialog {
             Activity activity,
             Plan.Kind kind,
             List<TreePath> sources,
-            TreePath place,
+            TreePath destination,
             boolean isComplete,
             Optional<String> targetCluster) {
         Request {
             sources = List.copyOf(sources);
         }
 
-        Request(Activity activity, List<TreePath> sources, TreePath place, boolean isComplete) {
+        Request(Activity activity, List<TreePath> sources, TreePath destination, boolean isComplete) {
             this(
                     activity,
                     switch (activity) {
@@ -63,21 +63,21 @@ final class TransferDialog extends RequestDialog {
                         default -> Plan.Kind.COPY;
                     },
                     sources,
-                    place,
+                    destination,
                     isComplete,
                     Optional.empty());
         }
 
         /** Whether the destination is the full new path, rather than a directory to put the keys in. */
-        boolean isOne() {
+        boolean isDestinationFullPath() {
             return sources.size() == 1 && activity != Activity.FILES;
         }
 
-        Transfer transfer(String typed, ConnectionSettings there) {
-            TreePath place = there.path(typed);
-            return isOne()
-                    ? Transfer.to(kind, sources.getFirst(), place)
-                    : Transfer.into(kind, sources, place, there.separator());
+        Transfer transfer(String typed, ConnectionSettings targetSettings) {
+            TreePath destination = targetSettings.path(typed);
+            return isDestinationFullPath()
+                    ? Transfer.to(kind, sources.getFirst(), destination)
+                    : Transfer.into(kind, sources, destination, targetSettings.separator());
         }
     }
 
@@ -87,12 +87,12 @@ final class TransferDialog extends RequestDialog {
     }
 
     private final Request request;
-    private final ConnectionSettings there;
+    private final ConnectionSettings targetSettings;
     private final Predicate<TreePath> isDirectory;
     private final PlanSource computePlan;
     private final Consumer<Plan> start;
     private final PageContext context;
-    private final TextField place = new TextField();
+    private final TextField destination = new TextField();
     private final VBox shown = Nodes.column("plan");
     private final CheckBox proceedAnyway = new CheckBox();
     private final Latest planning;
@@ -101,13 +101,13 @@ final class TransferDialog extends RequestDialog {
     /**
      * Creates the dialog.
      *
-     * @param there the destination's connection
+     * @param targetSettings the destination's connection
      * @param start receives the plan once the user accepts it
      */
     TransferDialog(
             Window owner,
             Request request,
-            ConnectionSettings there,
+            ConnectionSettings targetSettings,
             Predicate<TreePath> isDirectory,
             PlanSource computePlan,
             PageContext context,
@@ -119,19 +119,21 @@ final class TransferDialog extends RequestDialog {
                 context.texts().get("transfer.look"),
                 context.texts().get("cancel"));
         this.request = request;
-        this.there = there;
+        this.targetSettings = targetSettings;
         this.isDirectory = isDirectory;
         this.computePlan = computePlan;
         this.context = context;
         this.start = start;
         planning = new Latest(context.background());
-        place.setId("transfer-place");
-        place.setText(request.place().toString());
-        place.setPrefColumnCount(36);
-        place.textProperty().addListener((_, _, _) -> clearPlan());
+        destination.setId("transfer-place");
+        destination.setText(request.destination().toString());
+        destination.setPrefColumnCount(36);
+        destination.textProperty().addListener((_, _, _) -> clearPlan());
         append(
                 paths(request.sources(), context.texts()),
-                field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
+                field(
+                        context.texts().get(request.isDestinationFullPath() ? "transfer.path" : "transfer.directory"),
+                        destination),
                 shown);
         onClosed(planning::cancel);
     }
@@ -152,21 +154,22 @@ final class TransferDialog extends RequestDialog {
 
     @Override
     protected Node firstFocus() {
-        int nameBegins = place.getText().lastIndexOf(there.separator()) + 1;
+        int nameBegins = destination.getText().lastIndexOf(targetSettings.separator()) + 1;
         context.background()
                 .mailbox()
-                .post(() -> place.selectRange(nameBegins, place.getText().length()));
+                .post(() -> destination.selectRange(
+                        nameBegins, destination.getText().length()));
         if (request.isComplete()) {
             preview();
         }
-        return place;
+        return destination;
     }
 
     @Override
     protected void send() {
         if (planned.isEmpty()) {
             preview();
-        } else if (!planned.get().plan().corrupt().isEmpty() && !proceedAnyway.isSelected()) {
+        } else if (!planned.get().plan().keysWithLostBytes().isEmpty() && !proceedAnyway.isSelected()) {
             showError(text("transfer.lost.tick"));
         } else {
             close();
@@ -183,19 +186,19 @@ final class TransferDialog extends RequestDialog {
     }
 
     private void preview() {
-        if (place.getText().isBlank()) {
+        if (destination.getText().isBlank()) {
             showError(text("transfer.place.missing"));
             return;
         }
-        Transfer transfer = request.transfer(place.getText(), there);
-        Optional<Transfer.Fault> fault = transfer.fault(isDirectory);
+        Transfer transfer = request.transfer(destination.getText(), targetSettings);
+        Optional<Transfer.Fault> fault = transfer.validate(isDirectory);
         if (fault.isPresent()) {
             showError(text("transfer.fault." + fault.get()));
             return;
         }
         showError("");
         action().setDisable(true);
-        place.setDisable(true);
+        destination.setDisable(true);
         Label reading = Nodes.label(text("transfer.reading"), "remark");
         shown.getChildren().setAll(reading);
         planning.request(
@@ -219,13 +222,13 @@ final class TransferDialog extends RequestDialog {
 
     private void endReading() {
         action().setDisable(false);
-        place.setDisable(false);
+        destination.setDisable(false);
         shown.getChildren().clear();
     }
 
     private void onPlanned(Plan plan) {
         endReading();
-        if (plan.isPlain()) {
+        if (plan.canSkipPreview()) {
             close();
             start.accept(plan.with(OnExisting.STOP));
         } else {
@@ -237,9 +240,9 @@ final class TransferDialog extends RequestDialog {
         PlanPane pane = new PlanPane(plan, request.activity() == Activity.FILES, context.texts());
         planned = Optional.of(pane);
         shown.getChildren().setAll(pane);
-        if (!plan.corrupt().isEmpty()) {
-            proceedAnyway.setText(
-                    context.texts().get("transfer.lost", plan.corrupt().size()));
+        if (!plan.keysWithLostBytes().isEmpty()) {
+            proceedAnyway.setText(context.texts()
+                    .get("transfer.lost", plan.keysWithLostBytes().size()));
             proceedAnyway.setWrapText(true);
             proceedAnyway.setMinHeight(CheckBox.USE_PREF_SIZE);
             proceedAnyway.setSelected(false);
@@ -258,7 +261,7 @@ final class TransferDialog extends RequestDialog {
         boolean onlyCreates = tally.counts().keySet().equals(Set.of(Effect.CREATE));
         return onlyCreates
                 ? context.texts().get("transfer.copy.action", tally.count(Effect.CREATE))
-                : tally.planned(context.texts());
+                : tally.plannedText(context.texts());
     }
 
     private String text(String name) {

@@ -211,7 +211,7 @@ final class WriteDialog extends RequestDialog {
                         Event.of(page.session().access().path(event.node().key()), event)));
             case WriteOutcome.Conflict _ ->
                 showError(conflictText
-                        .map(conflict -> conflict.in(page::text))
+                        .map(conflict -> conflict.describe(page::text))
                         .orElseGet(() -> page.text("write.conflict")));
             case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
             case WriteOutcome.Unknown _ -> showError(page.text("problem.unknown"));

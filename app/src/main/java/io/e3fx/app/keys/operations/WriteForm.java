@@ -77,21 +77,21 @@ public record WriteForm(
         if (key.isRoot() && method != Method.POST) {
             return new Parsed.Invalid(Fault.ROOT);
         }
-        Optional<Ttl> time = time();
-        if (time.isEmpty() && method != Method.DELETE) {
+        Optional<Ttl> parsedTtl = parseTtl();
+        if (parsedTtl.isEmpty() && method != Method.DELETE) {
             return new Parsed.Invalid(Fault.TTL);
         }
         if (!prevIndex.isBlank() && !prevIndex.strip().matches("[1-9]\\d{0,17}")) {
             return new Parsed.Invalid(Fault.PREV_INDEX);
         }
         return switch (method) {
-            case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Parsed.Ready(new CreateInOrder(key.key(), Bytes.of(value), time.orElse(Ttl.NONE)));
+            case PUT -> put(parsedTtl.orElse(Ttl.NONE));
+            case POST -> new Parsed.Ready(new CreateInOrder(key.key(), Bytes.of(value), parsedTtl.orElse(Ttl.NONE)));
             case DELETE -> new Parsed.Ready(delete());
         };
     }
 
-    private Parsed put(Ttl time) {
+    private Parsed put(Ttl parsedTtl) {
         Optional<Guard> condition = condition();
         boolean isDirectory = flags.contains(Flag.DIR);
         if (condition.isPresent() && prevExist == PrevExist.FALSE) {
@@ -101,7 +101,7 @@ public record WriteForm(
             return new Parsed.Invalid(Fault.DIRECTORY_COMPARED);
         }
         if (flags.contains(Flag.REFRESH)) {
-            return time instanceof Ttl.Seconds seconds
+            return parsedTtl instanceof Ttl.Seconds seconds
                     ? new Parsed.Ready(new Write.SetTtl(key.key(), seconds, condition.orElse(Guard.PRESENT)))
                     : new Parsed.Invalid(Fault.REFRESH_WITHOUT_TTL);
         }
@@ -112,8 +112,8 @@ public record WriteForm(
         };
         return new Parsed.Ready(
                 isDirectory
-                        ? V2Writes.putDirectory(key, time, existence)
-                        : new Write.Put(key.key(), Bytes.of(value), time, condition.orElse(existence)));
+                        ? V2Writes.putDirectory(key, parsedTtl, existence)
+                        : new Write.Put(key.key(), Bytes.of(value), parsedTtl, condition.orElse(existence)));
     }
 
     private Write delete() {
@@ -137,7 +137,7 @@ public record WriteForm(
                 prevValue.isEmpty() ? Optional.empty() : Optional.of(Bytes.of(prevValue))));
     }
 
-    private Optional<Ttl> time() {
+    private Optional<Ttl> parseTtl() {
         if (ttl.isBlank()) {
             return Optional.of(Ttl.NONE);
         }

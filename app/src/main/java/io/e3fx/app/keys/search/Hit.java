@@ -35,8 +35,8 @@ public record Hit(
         }
     }
 
-    Hit own() {
-        return new Hit(key.own(), isDirectory, excerpt, expiration, lease, modRevision);
+    Hit asOwnKey() {
+        return new Hit(key.asOwnKey(), isDirectory, excerpt, expiration, lease, modRevision);
     }
 
     /**
@@ -44,7 +44,7 @@ public record Hit(
      * directory appears.
      */
     TreePath id() {
-        return isDirectory ? key : key.own();
+        return isDirectory ? key : key.asOwnKey();
     }
 
     TreeEntry entry() {
@@ -55,14 +55,14 @@ public record Hit(
      * Returns a copy with the key's current expiration, lease and mod revision, or empty if the key no longer expires.
      */
     Optional<Hit> after(KeyNode now) {
-        Optional<Instant> end = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
+        Optional<Instant> newExpiration = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
         return now.expires()
-                ? Optional.of(new Hit(key, isDirectory, excerpt, end, now.lease(), now.modRevision()))
+                ? Optional.of(new Hit(key, isDirectory, excerpt, newExpiration, now.lease(), now.modRevision()))
                 : Optional.empty();
     }
 
-    Hit expiring(Optional<Instant> end) {
-        return new Hit(key, isDirectory, excerpt, end, lease, modRevision);
+    Hit withExpiration(Optional<Instant> newExpiration) {
+        return new Hit(key, isDirectory, excerpt, newExpiration, lease, modRevision);
     }
 
     /** Whether the key has a lease whose TTL has not been read. */

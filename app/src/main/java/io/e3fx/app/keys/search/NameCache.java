@@ -140,7 +140,7 @@ final class NameCache {
                 return known.get();
             }
             Scan.Coverage seen = keys.revisions().isPresent()
-                    ? keys.scan(Scan.names(directory.prefix(), after), compose(entry -> KeyRow.of(entry, separator)))
+                    ? keys.scan(Scan.keysOnly(directory.prefix(), after), compose(entry -> KeyRow.of(entry, separator)))
                     : keys.walk(Walk.below(directory, false), this);
             complete(id, seen);
             return seen;

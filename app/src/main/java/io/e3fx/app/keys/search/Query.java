@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 /**
  * The criteria of a cluster search, all of which must match. Immutable.
  *
- * @param words the pattern for names or values; absent to match any
+ * @param pattern the pattern for names or values; absent to match any
  * @param place whether names, values or both are searched
  * @param separator the path separator in keys
  * @param filter additional criteria
  */
-record Query(Optional<TimedPattern> words, Place place, char separator, Filter filter) {
+record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter filter) {
 
     /** The parts of a key that the pattern is matched against. */
     enum Place {
@@ -66,11 +66,11 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
      * since etcd 3.7.
      */
     boolean wantsValues() {
-        return wantsTime() || filter.minBytes() > 0 || (words.isPresent() && place != Place.NAMES);
+        return wantsTtl() || filter.minBytes() > 0 || (pattern.isPresent() && place != Place.NAMES);
     }
 
     /** Whether TTLs have to be read. */
-    boolean wantsTime() {
+    boolean wantsTtl() {
         return filter.maxTtl().isPresent();
     }
 
@@ -99,14 +99,14 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         if (!isLarge) {
             return Optional.empty();
         }
-        if (words.isEmpty() || (place != Place.VALUES && isInName(node))) {
+        if (pattern.isEmpty() || (place != Place.VALUES && isInName(node))) {
             return Optional.of(Hit.of(node, wantsValues() ? preview(node) : ""));
         }
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();
         }
         String value = readable(node);
-        OptionalInt start = on(node, value, Query::start);
+        OptionalInt start = matchWithTimeout(node, value, Query::start);
         return start.isPresent() ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt()))) : Optional.empty();
     }
 
@@ -121,11 +121,11 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     }
 
     private boolean isInName(KeyNode node, String name) {
-        if (!words.orElseThrow().mayMatch(name)) {
+        if (!pattern.orElseThrow().mayMatch(name)) {
             return false;
         }
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
-        return on(node, name, matcher -> {
+        return matchWithTimeout(node, name, matcher -> {
                     while (matcher.find()) {
                         if (matcher.end() > last) {
                             return OptionalInt.of(matcher.start());
@@ -136,8 +136,8 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
                 .isPresent();
     }
 
-    private OptionalInt on(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
-        return words.orElseThrow().on(text, work).orElseThrow(() -> new TooSlowException(node.path()));
+    private OptionalInt matchWithTimeout(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
+        return pattern.orElseThrow().withMatcher(text, work).orElseThrow(() -> new TooSlowException(node.path()));
     }
 
     private static OptionalInt start(Matcher matcher) {

@@ -110,12 +110,12 @@ final class Search implements TreeSink {
         }
         return found.values().stream()
                 .map(hit -> hit.isDirectory() ? hit.key().prefix() : hit.key().bytes())
-                .reduce(Search::commonStart)
+                .reduce(Search::commonPrefix)
                 .filter(common -> common.startsWith(prefix.orElseThrow()));
     }
 
     /** Returns the longest common prefix that does not split a UTF-8 character. */
-    private static Bytes commonStart(Bytes first, Bytes second) {
+    private static Bytes commonPrefix(Bytes first, Bytes second) {
         int mismatch = Arrays.mismatch(first.toArray(), second.toArray());
         Bytes common = mismatch < 0 ? first : first.slice(0, mismatch);
         while (!common.isText() && first.isText()) {
@@ -163,7 +163,9 @@ final class Search implements TreeSink {
         maxKeys = limit;
         End end = read(
                 keys,
-                () -> keys.scan(Scan.names(start, Bytes.EMPTY), compose(entry -> KeyRow.of(entry, query.separator())))
+                () -> keys.scan(
+                                Scan.keysOnly(start, Bytes.EMPTY),
+                                compose(entry -> KeyRow.of(entry, query.separator())))
                         .unreadable()
                         .size());
         hasAllSegments = end instanceof End.Done;
@@ -231,7 +233,7 @@ final class Search implements TreeSink {
 
     @Override
     public boolean wantsTtl(KeyRow entry) {
-        return query.wantsTime() && query.hitIgnoringTtl(entry).isPresent();
+        return query.wantsTtl() && query.hitIgnoringTtl(entry).isPresent();
     }
 
     @Override
@@ -260,7 +262,7 @@ final class Search implements TreeSink {
         if (hit.isDirectory()) {
             noteDirectory(hit.key());
         }
-        Hit listed = !hit.isDirectory() && isDirectory(hit.key()) ? hit.own() : hit;
+        Hit listed = !hit.isDirectory() && isDirectory(hit.key()) ? hit.asOwnKey() : hit;
         found.put(listed.key(), listed);
     }
 
@@ -275,14 +277,16 @@ final class Search implements TreeSink {
         Hit hit = found.get(path);
         if (hit != null && !hit.isDirectory()) {
             found.remove(path);
-            found.put(path.own(), hit.own());
+            found.put(path.asOwnKey(), hit.asOwnKey());
         }
     }
 
     private boolean isDirectory(TreePath path) {
         Hit hit = found.get(path);
         return openDirectory.isPresent()
-                && (directories.contains(path) || found.containsKey(path.own()) || (hit != null && hit.isDirectory()));
+                && (directories.contains(path)
+                        || found.containsKey(path.asOwnKey())
+                        || (hit != null && hit.isDirectory()));
     }
 
     /**
@@ -301,10 +305,10 @@ final class Search implements TreeSink {
             directories.remove(key);
             return true;
         }
-        if (!event.isDelete() || key.isOwn()) {
+        if (!event.isDelete() || key.isOwnKey()) {
             key.ancestors().forEach(this::noteDirectory);
         }
-        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.own() : key;
+        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (event.isDelete()) {
             found.remove(listed);
             // A v3 directory disappears with its last key, possibly without an event, so its hit may now be stale.
@@ -315,10 +319,10 @@ final class Search implements TreeSink {
             return true;
         }
         if (addsHits && found.size() < MAX_HITS) {
-            match(event.node().at(listed));
+            match(event.node().withPath(listed));
             return true;
         }
-        if (query.wantsTime()) {
+        if (query.wantsTtl()) {
             found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
         }
         return !query.wantsValues()

@@ -35,13 +35,13 @@ final class SearchForm extends VBox {
     private final Texts texts;
     private final TreePath top;
     private final Consumer<Trigger> changed;
-    private final CustomTextField words = new CustomTextField();
+    private final CustomTextField queryField = new CustomTextField();
     private final MenuButton options = new MenuButton("", new IconView(Icon.FILTER));
     private final FlowPane chips = new FlowPane();
     private final List<Runnable> resets = new ArrayList<>();
     private final ObjectProperty<TreePath> directory;
     private final Property<Boolean> matchesCase;
-    private final Property<Boolean> isExpression;
+    private final Property<Boolean> isRegex;
     private final Property<Query.Place> place;
     private final Property<SearchInput.Lifetime> lifetime;
     private final Property<SearchInput.Size> size;
@@ -53,10 +53,10 @@ final class SearchForm extends VBox {
         this.texts = texts;
         this.top = top;
         this.changed = changed;
-        words.setId("search-words");
-        words.setPromptText(texts.get("search.words"));
-        words.setAccessibleText(texts.get("search.words"));
-        words.setLeft(new IconView(Icon.SEARCH));
+        queryField.setId("search-words");
+        queryField.setPromptText(texts.get("search.words"));
+        queryField.setAccessibleText(texts.get("search.words"));
+        queryField.setLeft(new IconView(Icon.SEARCH));
         options.setId("search-options");
         options.setAccessibleText(texts.get("search.options"));
         options.setTooltip(new Tooltip(texts.get("search.options")));
@@ -65,24 +65,24 @@ final class SearchForm extends VBox {
         directory = new SimpleObjectProperty<>(top);
         chip("directory", directory, key -> texts.get("search.below", key.toString()));
         matchesCase = toggle("case");
-        isExpression = toggle("expression");
+        isRegex = toggle("expression");
         place = choice("place", Query.Place.values());
         lifetime = choice("lifetime", SearchInput.Lifetime.values());
         size = choice("size", SearchInput.Size.values());
         change = choice("change", SearchInput.Change.values());
         order = choice("order", Hit.Order.values());
-        words.textProperty().subscribe((_, _) -> report(Trigger.TYPING));
-        Stream.of(directory, matchesCase, isExpression, place, lifetime, size, change)
+        queryField.textProperty().subscribe((_, _) -> report(Trigger.TYPING));
+        Stream.of(directory, matchesCase, isRegex, place, lifetime, size, change)
                 .forEach(option -> option.subscribe((_, _) -> report(Trigger.REQUEST)));
         chips.getStyleClass().add("search-chips");
         getChildren()
                 .addAll(
-                        Nodes.row("search-field", Nodes.grow(words), options),
+                        Nodes.row("search-field", Nodes.grow(queryField), options),
                         Nodes.shownWhen(chips, Bindings.isNotEmpty(chips.getChildren())));
     }
 
     CustomTextField field() {
-        return words;
+        return queryField;
     }
 
     ObservableValue<Hit.Order> order() {
@@ -92,9 +92,9 @@ final class SearchForm extends VBox {
     SearchInput input() {
         return new SearchInput(
                 directory.get(),
-                words.getText(),
+                queryField.getText(),
                 matchesCase.getValue() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
-                isExpression.getValue() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
+                isRegex.getValue() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
                 place.getValue(),
                 new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue()));
     }
@@ -102,14 +102,14 @@ final class SearchForm extends VBox {
     /** Restricts the search to this directory and focuses the field. */
     void prompt(TreePath below) {
         directory.set(below);
-        words.requestFocus();
-        words.selectAll();
+        queryField.requestFocus();
+        queryField.selectAll();
     }
 
     void type(String text) {
-        words.requestFocus();
-        words.setText(text);
-        words.end();
+        queryField.requestFocus();
+        queryField.setText(text);
+        queryField.end();
     }
 
     void searchValues() {
@@ -128,7 +128,7 @@ final class SearchForm extends VBox {
     /** Clears the text and all options. */
     void reset() {
         isResetting = true;
-        words.clear();
+        queryField.clear();
         resets.forEach(Runnable::run);
         isResetting = false;
         report(Trigger.TYPING);
@@ -171,7 +171,7 @@ final class SearchForm extends VBox {
                 Icon.CLOSE,
                 "",
                 () -> {
-                    words.requestFocus();
+                    queryField.requestFocus();
                     option.setValue(initial);
                 },
                 Styles.SMALL);

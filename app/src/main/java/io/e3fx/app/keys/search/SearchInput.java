@@ -11,11 +11,11 @@ import java.util.Optional;
  * The contents of the search form. Immutable.
  *
  * @param directory the root of the subtree to search
- * @param words the query text; empty to match any key
+ * @param text the query text; empty to match any key
  */
 record SearchInput(
         TreePath directory,
-        String words,
+        String text,
         TimedPattern.Case caseRule,
         TimedPattern.Kind kind,
         Query.Place place,
@@ -65,12 +65,12 @@ record SearchInput(
 
     /** Whether there is nothing to search for. */
     boolean isEmpty() {
-        return words.isEmpty() && choices.equals(Choices.ANY);
+        return text.isEmpty() && choices.equals(Choices.ANY);
     }
 
     /** Whether the text starts with the separator or a quote, and so must match from the start of a key. */
     boolean isAbsolute(char separator) {
-        return words.indexOf(separator) == 0 || words.startsWith("\"");
+        return text.indexOf(separator) == 0 || text.startsWith("\"");
     }
 
     /**
@@ -79,10 +79,10 @@ record SearchInput(
      */
     Optional<Bytes> prefix(char separator) {
         boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
-        if (!isPlain || (words.indexOf(separator) < 0 && !isAbsolute(separator))) {
+        if (!isPlain || (text.indexOf(separator) < 0 && !isAbsolute(separator))) {
             return Optional.empty();
         }
-        Bytes typed = Bytes.parse(words);
+        Bytes typed = Bytes.parse(text);
         return Optional.of(directory.prefix().startsWith(typed) ? directory.prefix() : typed)
                 .filter(start -> start.startsWith(directory.prefix()));
     }
@@ -91,17 +91,17 @@ record SearchInput(
      * Builds the query.
      *
      * @param separator the path separator in keys
-     * @param openedIndex the latest index when the page was opened
+     * @param openedRevision the latest index when the page was opened
      * @throws java.util.regex.PatternSyntaxException if the regular expression is invalid
      */
-    Query query(char separator, long openedIndex) {
+    Query query(char separator, long openedRevision) {
         return new Query(
-                words.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(words, caseRule, kind)),
+                text.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(text, caseRule, kind)),
                 place,
                 separator,
                 new Query.Filter(
                         choices.lifetime().maxTtl,
                         choices.size().minBytes,
-                        choices.change() == Change.ANY ? 0 : openedIndex));
+                        choices.change() == Change.ANY ? 0 : openedRevision));
     }
 }

@@ -32,7 +32,7 @@ final class SearchStatus extends VBox {
         model.resultsProperty().subscribe(now -> {
             status.setText(text(now) + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
 
-            Nodes.style(
+            Nodes.toggleStyleClass(
                     status,
                     "field-problem",
                     now.state() instanceof State.Failed || now.state() instanceof State.InvalidPattern);
@@ -68,7 +68,7 @@ final class SearchStatus extends VBox {
     private boolean offersValues(Results now) {
         return !(now.state() instanceof State.InvalidPattern)
                 && form.input().place() == Query.Place.NAMES
-                && !form.input().words().isEmpty();
+                && !form.input().text().isEmpty();
     }
 
     private Node link(String name, Predicate<Results> isOffered, Runnable action) {

@@ -179,7 +179,7 @@ public final class SearchTool {
 
     private void pressed(KeyEvent press) {
         Optional<String> completion = press.getCode() == KeyCode.TAB && !press.isShiftDown() && !press.isControlDown()
-                ? model.completion().filter(text -> !text.equals(form.input().words()))
+                ? model.completion().filter(text -> !text.equals(form.input().text()))
                 : Optional.empty();
         if (completion.isPresent()) {
             form.type(completion.get());
@@ -211,7 +211,7 @@ public final class SearchTool {
         if (!form.field().equals(form.getScene().getFocusOwner())) {
             return;
         }
-        String text = form.input().words();
+        String text = form.input().text();
         Bytes typed = Bytes.parse(text);
         Optional<Hit> exact =
                 hits.stream().filter(hit -> hit.key().bytes().equals(typed)).findFirst();

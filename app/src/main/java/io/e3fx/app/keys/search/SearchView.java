@@ -79,7 +79,7 @@ final class SearchView extends BorderPane {
         page.scope().onChange(() -> update(this::showHits), model.resultsProperty(), form.order());
         form.order().subscribe((_, _) -> refreshCells());
         page.scope().add(keys.subscribe((_, _) -> refreshCells()));
-        ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> isTimed());
+        ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> hasTtlFilter());
         FlowPane actions = new FlowPane(
                 Nodes.shownWhen(
                         action(
@@ -236,7 +236,7 @@ final class SearchView extends BorderPane {
         press.consume();
     }
 
-    private boolean isTimed() {
+    private boolean hasTtlFilter() {
         return form.input().choices().lifetime() != SearchInput.Lifetime.ANY;
     }
 
@@ -246,7 +246,7 @@ final class SearchView extends BorderPane {
         }
         boolean countsDown = !page.cluster().session().isSnapshot()
                 && !page.cluster().source().isPast();
-        return isTimed()
+        return hasTtlFilter()
                 ? hit.expiration()
                         .filter(_ -> countsDown)
                         .map(end -> Durations.text(

@@ -91,10 +91,10 @@ final class SearchViewModel implements AutoCloseable {
     private Optional<NameCache> names = Optional.empty();
     private Optional<Search> search = Optional.empty();
     private Runnable repeat = () -> {};
-    private long openedIndex;
+    private long openedRevision;
     private boolean isWatching = true;
     private boolean isOutdated;
-    private boolean isTimed;
+    private boolean hasTtlFilter;
     private boolean isLiteralName;
 
     SearchViewModel(Supplier<KeySource> source, Supplier<KeyTree> tree, char separator, Background background) {
@@ -130,7 +130,7 @@ final class SearchViewModel implements AutoCloseable {
         }
         Query query;
         try {
-            query = input.query(separator, openedIndex);
+            query = input.query(separator, openedRevision);
         } catch (PatternSyntaxException invalid) {
             show(new State.InvalidPattern(invalid.getDescription()));
             return;
@@ -140,7 +140,7 @@ final class SearchViewModel implements AutoCloseable {
             return;
         }
         repeat = () -> search(input, trigger);
-        isTimed = query.wantsTime();
+        hasTtlFilter = query.wantsTtl();
         isLiteralName = !query.wantsValues() && input.kind() == TimedPattern.Kind.WORDS;
         start(input, query, input.prefix(separator).filter(_ -> trigger != Trigger.ALL_NAMES), trigger);
     }
@@ -213,7 +213,7 @@ final class SearchViewModel implements AutoCloseable {
             switch (update) {
                 case WatchUpdate.Live live -> {
                     isWatching = true;
-                    openedIndex = openedIndex == 0 ? live.etcdIndex() : openedIndex;
+                    openedRevision = openedRevision == 0 ? live.etcdIndex() : openedRevision;
                 }
                 case WatchUpdate.Stale _, WatchUpdate.CatchingUp _ -> {
                     isWatching = false;
@@ -247,7 +247,7 @@ final class SearchViewModel implements AutoCloseable {
 
     /** Loads and shows the TTLs that watch events do not include. Call about once a second. */
     void tick(Instant now) {
-        if (isTimed) {
+        if (hasTtlFilter) {
             leases.tick(now);
             update();
             loadTtls();
@@ -255,7 +255,7 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     private void loadTtls() {
-        if (isTimed) {
+        if (hasTtlFilter) {
             leases.load(results.get().hits().stream()
                     .filter(Hit::hasUnknownTtl)
                     .map(Hit::lease)
@@ -276,7 +276,7 @@ final class SearchViewModel implements AutoCloseable {
             pending.clear();
         }
         List<Hit> hits = search.map(Search::hits).orElse(List.of()).stream()
-                .map(hit -> isTimed && hit.hasUnknownTtl() ? hit.expiring(leases.of(hit.lease())) : hit)
+                .map(hit -> hasTtlFilter && hit.hasUnknownTtl() ? hit.withExpiration(leases.of(hit.lease())) : hit)
                 .toList();
         results.set(new Results(
                 state,
@@ -292,7 +292,7 @@ final class SearchViewModel implements AutoCloseable {
         search = Optional.empty();
         repeat = () -> {};
         isOutdated = false;
-        isTimed = false;
+        hasTtlFilter = false;
     }
 
     @Override

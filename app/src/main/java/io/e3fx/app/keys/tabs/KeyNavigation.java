@@ -43,7 +43,7 @@ final class KeyNavigation {
     private Button register(CommandTable table, AppCommand command, int steps, Texts texts) {
         table.on(command, () -> move(steps)).enableWhen(command, visited.map(now -> now.canMove(steps)));
         Button button = Nodes.iconButton(
-                command.icon().orElseThrow(), texts.get(command.text()), () -> table.run(command), Styles.SMALL);
+                command.icon().orElseThrow(), texts.get(command.textKey()), () -> table.run(command), Styles.SMALL);
         button.setId("go-" + command.name());
         return table.bind(command, button);
     }

@@ -59,7 +59,7 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
      */
     KeyTabs show(TreePath path, Predicate<TreePath> isProtected) {
         List<Tab> next = new ArrayList<>(tabs);
-        long number = lastShowing() + 1;
+        long number = maxLastShown() + 1;
         int own = index(tab -> tab.path().equals(path));
         int preview = index(tab -> !tab.isPinned());
         if (own >= 0) {
@@ -134,24 +134,25 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
             while (parts <= path.ancestors().size() && isAmbiguous(path, parts)) {
                 parts++;
             }
-            titles.put(path, end(path, parts));
+            titles.put(path, pathSuffix(path, parts));
         }
         return titles;
     }
 
     private boolean isAmbiguous(TreePath path, int parts) {
-        String title = end(path, parts);
+        String title = pathSuffix(path, parts);
         return tabs.stream()
                 .map(Tab::path)
-                .anyMatch(other -> !other.equals(path) && end(other, parts).equals(title));
+                .anyMatch(
+                        other -> !other.equals(path) && pathSuffix(other, parts).equals(title));
     }
 
     /** Returns the last segments of a path. A leading slash counts as a segment. */
-    private static String end(TreePath path, int parts) {
+    private static String pathSuffix(TreePath path, int parts) {
         if (path.parent().isRoot()) {
             return parts == 1 && !path.isRoot() ? path.label().replaceFirst("^/", "") : path.label();
         }
-        return parts == 1 ? path.label() : end(path.parent(), parts - 1) + path.separator() + path.label();
+        return parts == 1 ? path.label() : pathSuffix(path.parent(), parts - 1) + path.separator() + path.label();
     }
 
     private KeyTabs bounded(Predicate<TreePath> isProtected) {
@@ -166,7 +167,7 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
         return close(path -> victim.filter(tab -> tab.path().equals(path)).isPresent());
     }
 
-    private long lastShowing() {
+    private long maxLastShown() {
         return tabs.stream().mapToLong(Tab::lastShown).max().orElse(0);
     }
 

@@ -51,7 +51,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final ObservableValue<Set<TreePath>> drafts;
     private final HBox strip = new HBox();
     private final ScrollPane scroll = Nodes.grow(new ScrollPane(strip));
-    private final MenuButton all = Nodes.rigid(new MenuButton());
+    private final MenuButton all = Nodes.unshrinkable(new MenuButton());
     private final Map<TreePath, KeyTabHandle> handles = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -85,7 +85,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         all.setGraphic(new IconView(Icon.CHEVRON_DOWN));
         all.getStyleClass().addAll("button-icon", Styles.FLAT, Tweaks.NO_ARROW, Styles.SMALL);
         all.setAccessibleText(texts.get("tabs.all"));
-        all.setOnShowing(_ -> list());
+        all.setOnShowing(_ -> populateTabMenu());
         getChildren().addAll(scroll, all);
         strip.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.onChange(this::show, model.tabsProperty(), drafts);
@@ -161,16 +161,16 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     }
 
     /** Lets a vertical mouse wheel scroll the strip too. */
-    private void scrolled(ScrollEvent turn) {
+    private void scrolled(ScrollEvent event) {
         double hidden = strip.getWidth() - scroll.getViewportBounds().getWidth();
-        double scrollDelta = turn.getDeltaX() == 0 ? turn.getDeltaY() : turn.getDeltaX();
+        double scrollDelta = event.getDeltaX() == 0 ? event.getDeltaY() : event.getDeltaX();
         if (hidden > 0) {
             scroll.setHvalue(Math.clamp(scroll.getHvalue() - scrollDelta / hidden, 0, 1));
         }
-        turn.consume();
+        event.consume();
     }
 
-    private void list() {
+    private void populateTabMenu() {
         all.getItems()
                 .setAll(model.paths().stream()
                         .map(path -> Nodes.menuItem(path.toString(), () -> model.show(path)))

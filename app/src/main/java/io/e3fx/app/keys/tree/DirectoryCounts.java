@@ -102,7 +102,7 @@ public final class DirectoryCounts {
         if (isActive && !isBusy && isDue(row.key())) {
             pause(SCROLL_PAUSE);
         }
-        return known(row.key());
+        return knownCount(row.key());
     }
 
     void accept(Event event) {
@@ -150,7 +150,7 @@ public final class DirectoryCounts {
 
     /** Publishes the total, and starts the count that has been due for longest. */
     void update() {
-        total.set(known(top));
+        total.set(knownCount(top));
         if (isActive && !isBusy && !mustWait.getAsBoolean()) {
             Stream.concat(
                             Stream.of(top),
@@ -163,16 +163,17 @@ public final class DirectoryCounts {
         }
     }
 
-    private Optional<KeyCount> known(TreePath directory) {
+    private Optional<KeyCount> knownCount(TreePath directory) {
         State state = state(directory);
-        return listed(directory).or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
+        return countFromListing(directory)
+                .or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
     }
 
     /**
      * Derives a directory's count from its listing, if the directory is loaded and has no subdirectories. In v3, this
      * needs an earlier count request, which shows whether the user may read all of the keys.
      */
-    private Optional<KeyCount> listed(TreePath directory) {
+    private Optional<KeyCount> countFromListing(TreePath directory) {
         State state = state(directory);
         Optional<Precision> precision = isV2()
                 ? Optional.of(Precision.EXACT)
@@ -188,7 +189,7 @@ public final class DirectoryCounts {
         State state = state(directory);
         return state.isOutdated()
                 && !now().isBefore(state.due)
-                && listed(directory).isEmpty();
+                && countFromListing(directory).isEmpty();
     }
 
     private State state(TreePath directory) {
@@ -218,7 +219,7 @@ public final class DirectoryCounts {
         state.count = Optional.of(result.count());
         state.countedRevision = result.revision();
         state.due = now().plus(MIN_RECOUNT_INTERVAL).plus(took.multipliedBy(KeyCounter.pauseFactor(result.count())));
-        total.set(known(top));
+        total.set(knownCount(top));
         rows.refreshViewports();
         pause(wait);
     }

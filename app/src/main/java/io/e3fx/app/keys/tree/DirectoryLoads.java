@@ -164,7 +164,7 @@ public final class DirectoryLoads {
     void retain(KeyTree.Change change) {
         collectors.forEach((directory, collector) -> {
             if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {
-                TreePath child = change.key().childOf(directory);
+                TreePath child = change.key().ancestorDirectlyBelow(directory);
                 boolean isDirect = child.equals(change.key());
                 if (isDirect || !change.isRemoval()) {
                     collector.retained.putLast(new Affected(child, isDirect), change);

@@ -32,7 +32,7 @@ final class ExpandedDirectories {
     }
 
     /** Returns the expanded children of the directory, sorted. */
-    List<TreePath> in(TreePath directory) {
+    List<TreePath> expandedChildren(TreePath directory) {
         return byParent.getOrDefault(directory, Set.of()).stream()
                 .filter(child -> !child.isRoot())
                 .toList();
@@ -40,7 +40,7 @@ final class ExpandedDirectories {
 
     /** Collapses the directory's descendants. */
     void closeBelow(TreePath directory) {
-        for (TreePath child : in(directory)) {
+        for (TreePath child : expandedChildren(directory)) {
             close(child);
             closeBelow(child);
         }
@@ -48,7 +48,7 @@ final class ExpandedDirectories {
 
     /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
     void closeGone(TreePath directory, Children children, Predicate<TreePath> isHidden) {
-        for (TreePath child : in(directory)) {
+        for (TreePath child : expandedChildren(directory)) {
             boolean isPresent =
                     children.find(child).filter(TreeEntry::isDirectory).isPresent();
             if (!isPresent && !isHidden.test(child)) {

@@ -273,7 +273,7 @@ public final class KeyTree {
             if (directory == null || change.revision() < directory.etcdIndex() || !isBelow) {
                 return false;
             }
-            TreePath child = key.childOf(path);
+            TreePath child = key.ancestorDirectlyBelow(path);
             boolean isDeeper = !child.equals(key);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);

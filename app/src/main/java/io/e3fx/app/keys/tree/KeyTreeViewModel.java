@@ -322,7 +322,7 @@ public final class KeyTreeViewModel {
 
     private void listed(TreePath directory) {
         closeGone(directory);
-        Stream.concat(expanded.in(directory).stream(), selectedProperty().get().stream())
+        Stream.concat(expanded.expandedChildren(directory).stream(), selectedProperty().get().stream())
                 .filter(child -> child.parent().equals(directory) && isDirectory(child))
                 .forEach(loader::loadUnlessStopped);
     }
@@ -335,6 +335,7 @@ public final class KeyTreeViewModel {
     }
 
     private void showLines() {
-        lines.set(TreeLines.of(top, expanded.isOpen(top), directory -> loader.below(directory, marks), expanded::in));
+        lines.set(TreeLines.of(
+                top, expanded.isOpen(top), directory -> loader.contents(directory, marks), expanded::expandedChildren));
     }
 }

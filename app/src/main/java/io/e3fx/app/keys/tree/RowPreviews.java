@@ -223,7 +223,9 @@ public final class RowPreviews {
             for (Version version : wanted) {
                 if (version.key().key().equals(entry.key())) {
                     KeyRow row = new KeyRow(version.key(), entry);
-                    entries.put(row.path(), KeyEntry.isMarker(row) ? TreeEntry.marked(row) : TreeEntry.of(row));
+                    entries.put(
+                            row.path(),
+                            KeyEntry.isMarker(row) ? TreeEntry.fromDirectoryMarker(row) : TreeEntry.of(row));
                 }
             }
             largest = Math.max(largest, entry.value().map(Bytes::size).orElse(0));

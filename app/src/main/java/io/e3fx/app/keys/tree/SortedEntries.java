@@ -25,7 +25,7 @@ final class SortedEntries {
     /** A non-empty run of a few hundred entries. */
     private static final class Chunk {
         private final TreeEntry[] entries;
-        private final long soonestMillis;
+        private final long earliestExpirationMillis;
 
         Chunk(TreeEntry[] entries) {
             this.entries = entries;
@@ -35,7 +35,7 @@ final class SortedEntries {
                     soonest = Math.min(soonest, entry.expiration().get().toEpochMilli());
                 }
             }
-            this.soonestMillis = soonest;
+            this.earliestExpirationMillis = soonest;
         }
 
         int find(TreePath key) {
@@ -62,7 +62,7 @@ final class SortedEntries {
     /** The index of each chunk's first entry, followed by the total size. */
     private final int[] starts;
 
-    private final long soonestMillis;
+    private final long earliestExpirationMillis;
 
     private SortedEntries(Chunk[] chunks) {
         this.chunks = chunks;
@@ -70,9 +70,9 @@ final class SortedEntries {
         long soonest = NEVER;
         for (int i = 0; i < chunks.length; i++) {
             starts[i + 1] = starts[i] + chunks[i].entries.length;
-            soonest = Math.min(soonest, chunks[i].soonestMillis);
+            soonest = Math.min(soonest, chunks[i].earliestExpirationMillis);
         }
-        this.soonestMillis = soonest;
+        this.earliestExpirationMillis = soonest;
     }
 
     static SortedEntries none() {
@@ -181,11 +181,11 @@ final class SortedEntries {
 
     /** Visits the entries that expired before the given time. Cheap if there are none. */
     void forEachExpired(long beforeMillis, Consumer<? super TreeEntry> action) {
-        if (soonestMillis >= beforeMillis) {
+        if (earliestExpirationMillis >= beforeMillis) {
             return;
         }
         for (Chunk chunk : chunks) {
-            if (chunk.soonestMillis < beforeMillis) {
+            if (chunk.earliestExpirationMillis < beforeMillis) {
                 for (TreeEntry entry : chunk.entries) {
                     if (entry.expiration().isPresent()
                             && entry.expiration().get().toEpochMilli() < beforeMillis) {
@@ -211,11 +211,11 @@ final class SortedEntries {
         return low;
     }
 
-    private SortedEntries with(int replaced, Chunk... by) {
-        Chunk[] next = new Chunk[chunks.length - 1 + by.length];
+    private SortedEntries with(int replaced, Chunk... replacements) {
+        Chunk[] next = new Chunk[chunks.length - 1 + replacements.length];
         System.arraycopy(chunks, 0, next, 0, replaced);
-        System.arraycopy(by, 0, next, replaced, by.length);
-        System.arraycopy(chunks, replaced + 1, next, replaced + by.length, chunks.length - replaced - 1);
+        System.arraycopy(replacements, 0, next, replaced, replacements.length);
+        System.arraycopy(chunks, replaced + 1, next, replaced + replacements.length, chunks.length - replaced - 1);
         return new SortedEntries(next);
     }
 }

@@ -49,7 +49,7 @@ public record TreeEntry(
     }
 
     /** Creates a directory entry from a marker key, which the web UI e3w stores to represent a directory. */
-    static TreeEntry marked(KeyRow marker) {
+    static TreeEntry fromDirectoryMarker(KeyRow marker) {
         return new TreeEntry(marker.path(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }
 
@@ -59,8 +59,9 @@ public record TreeEntry(
     }
 
     /** Returns a copy with the lazily loaded preview, lease and expiration. */
-    public TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
-        return new TreeEntry(key, isDirectory, preview, lacksValue, end, leaseId, modRevision, createRevision);
+    public TreeEntry with(String preview, long leaseId, Optional<Instant> newExpiration) {
+        return new TreeEntry(
+                key, isDirectory, preview, lacksValue, newExpiration, leaseId, modRevision, createRevision);
     }
 
     /**
@@ -74,7 +75,7 @@ public record TreeEntry(
     }
 
     /** Whether the revisions are meaningful. A v3 directory is implied by its keys and has no revision of its own. */
-    public boolean hasIndexes() {
+    public boolean hasRevisions() {
         return createRevision > 0;
     }
 

@@ -111,19 +111,19 @@ public final class TreeLines {
     /** Locates the line at this index, which must be positive. */
     private Spot spot(int index) {
         Section section = root.orElseThrow(() -> new IndexOutOfBoundsException(index));
-        int left = index - 1;
+        int remaining = index - 1;
         while (true) {
-            int before = openedBefore(section, left);
+            int before = openedBefore(section, remaining);
             if (before >= 0) {
-                int into = left - section.opened().get(before).start();
+                int into = remaining - section.opened().get(before).start();
                 Section inner = section.opened().get(before).section();
                 if (into < inner.size()) {
                     section = inner;
-                    left = into;
+                    remaining = into;
                     continue;
                 }
             }
-            return own(section, left, before);
+            return spotInSection(section, remaining, before);
         }
     }
 
@@ -163,14 +163,14 @@ public final class TreeLines {
         return child < 0 ? -1 : index + offset(section, child);
     }
 
-    private static Spot own(Section section, int left, int before) {
-        if (section.contents().placeholder().isPresent() && left == section.size() - 1) {
+    private static Spot spotInSection(Section section, int remaining, int before) {
+        if (section.contents().placeholder().isPresent() && remaining == section.size() - 1) {
             return new Spot(section, Optional.empty(), Optional.empty());
         }
-        int index = left;
+        int index = remaining;
         if (before >= 0) {
             Opened last = section.opened().get(before);
-            index = last.index() + 1 + left - last.end();
+            index = last.index() + 1 + remaining - last.end();
         }
         TreeEntry entry = section.contents().children().get(index);
         int opened = find(section, index);

@@ -163,11 +163,11 @@ public final class TreeLoader {
         return Optional.ofNullable(placeholders.get(directory))
                 .or(() -> tree.get().directory(directory).isPresent()
                         ? Optional.empty()
-                        : Optional.of(unknown(directory)));
+                        : Optional.of(unloadedPlaceholder(directory)));
     }
 
     /** Returns the rows directly under the directory. */
-    TreeLines.Contents below(TreePath directory, ChangeMarks marks) {
+    TreeLines.Contents contents(TreePath directory, ChangeMarks marks) {
         Children listed =
                 tree.get().listed(directory).map(KeyTree.Directory::children).orElse(Children.none());
         boolean isAddedSince = loads.progress(directory).isEmpty()
@@ -186,7 +186,7 @@ public final class TreeLoader {
     /**
      * Returns the placeholder row for an unloaded directory. If the top directory does not exist, it is shown as empty.
      */
-    private TreeRow unknown(TreePath directory) {
+    private TreeRow unloadedPlaceholder(TreePath directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
         if (progress.isEmpty() && directory.equals(top)) {
             return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);

@@ -44,7 +44,7 @@ public final class TreeSelection {
 
     /**
      * Returns the selected paths that still exist, sorted. A path normally includes the keys below it. A v3 key from
-     * the search results is returned as an {@linkplain TreePath#own own key}, which stands for only that key, so that a
+     * the search results is returned as an {@linkplain TreePath#asOwnKey own key}, which stands for only that key, so that a
      * command cannot affect keys that the search has not shown.
      */
     List<TreePath> targets() {
@@ -52,7 +52,7 @@ public final class TreeSelection {
             return tree.get().present(selection.get().keys());
         }
         return found.keySet().stream()
-                .map(path -> isFlat && isFoundKey(path) ? path.own() : path)
+                .map(path -> isFlat && isFoundKey(path) ? path.asOwnKey() : path)
                 .sorted()
                 .toList();
     }

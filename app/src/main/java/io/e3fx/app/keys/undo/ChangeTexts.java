@@ -57,14 +57,14 @@ public final class ChangeTexts {
 
     /** Describes the planned changes of a task for a confirmation dialog. */
     public String confirmation(TaskLabel label, KeyTally planned) {
-        return texts.get("tasks.summary", task(label), texts.get("report.done", planned.planned(texts)));
+        return texts.get("tasks.summary", task(label), texts.get("report.done", planned.plannedText(texts)));
     }
 
     /** Summarizes the result of a task. */
     public String report(TaskReport report) {
         int failedCount = report.failedCount();
         return texts.join(
-                texts.get("report.done", report.applied().done(texts)),
+                texts.get("report.done", report.applied().doneText(texts)),
                 failedCount == 0 ? "" : texts.get("report.left", failedCount),
                 switch (report.end()) {
                     case COMPLETE -> "";

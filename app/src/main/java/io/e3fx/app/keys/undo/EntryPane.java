@@ -135,7 +135,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         Nodes.show(comparison, isCompared);
         Nodes.show(sides, !isCompared);
         if (isCompared) {
-            comparison.show(texts.get("changes.compare.title"), before.whole, after.whole);
+            comparison.show(texts.get("changes.compare.title"), before.fullValue, after.fullValue);
         }
     }
 
@@ -146,10 +146,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     /** Shows the value and TTL of the key before or after the change. */
     private final class Side extends VBox {
-        private final Label facts = Nodes.truncating(Nodes.label("", "footer-text"));
+        private final Label metadata = Nodes.truncating(Nodes.label("", "footer-text"));
         private final TextArea value = FormArea.readOnly("");
         private final Button copy;
-        private Bytes whole = Bytes.EMPTY;
+        private Bytes fullValue = Bytes.EMPTY;
 
         Side(String name) {
 
@@ -161,19 +161,19 @@ public final class EntryPane extends VBox implements AutoCloseable {
             copy = Nodes.iconButton(
                     Icon.COPY,
                     texts.get("changes.copy", texts.get(name)),
-                    () -> actions.copyValue(whole),
+                    () -> actions.copyValue(fullValue),
                     Styles.SMALL);
-            Label title = Nodes.rigid(Nodes.label(texts.get(name), "section-title"));
-            HBox head = Nodes.row("entry-head", title, facts, Nodes.spacer(), copy);
+            Label title = Nodes.unshrinkable(Nodes.label(texts.get(name), "section-title"));
+            HBox head = Nodes.row("entry-head", title, metadata, Nodes.spacer(), copy);
             setMinWidth(120);
             setPrefWidth(200);
             getChildren().addAll(head, value);
         }
 
         void show(Optional<Stored> node) {
-            whole = node.flatMap(Stored::value).orElse(Bytes.EMPTY);
-            facts.setText(facts(node));
-            String readable = ByteKind.readable(whole);
+            fullValue = node.flatMap(Stored::value).orElse(Bytes.EMPTY);
+            metadata.setText(describeMetadata(node));
+            String readable = ByteKind.readable(fullValue);
             value.setText(
                     readable.length() > SHOWN_CHARACTERS
                             ? readable.substring(0, SHOWN_CHARACTERS) + "\u2026"
@@ -181,7 +181,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
             copy.setDisable(node.flatMap(Stored::value).isEmpty());
         }
 
-        private String facts(Optional<Stored> node) {
+        private String describeMetadata(Optional<Stored> node) {
             if (node.isEmpty()) {
                 return texts.get("changes.nothing");
             }

@@ -123,7 +123,7 @@ public final class UndoViewModel {
             return;
         }
         List<TreePath> corrupt =
-                UndoRun.corrupt(entry, direction).stream().map(keys::locate).toList();
+                UndoRun.corruptKeys(entry, direction).stream().map(keys::locate).toList();
         if (corrupt.isEmpty()) {
             start(entry, direction, prompts);
         } else {

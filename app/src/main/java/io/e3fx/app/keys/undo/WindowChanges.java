@@ -15,7 +15,7 @@ public record WindowChanges(UndoViewModel changes, Texts texts) implements OwnCh
     }
 
     @Override
-    public ObservableValue<?> known() {
+    public ObservableValue<?> recordedChanges() {
         return changes.journalProperty();
     }
 }

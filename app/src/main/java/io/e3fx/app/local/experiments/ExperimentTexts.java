@@ -13,9 +13,9 @@ import java.util.function.Function;
 /**
  * Describes experiment events in the user's language. Immutable.
  *
- * @param problems describes a command that failed in the cluster's owner process
+ * @param failureMessages describes a command that failed in the cluster's owner process
  */
-record ExperimentTexts(Texts texts, Function<ClusterException, String> problems) {
+record ExperimentTexts(Texts texts, Function<ClusterException, String> failureMessages) {
 
     String get(String name, Object... arguments) {
         return texts.get("experiments." + name, arguments);
@@ -64,7 +64,7 @@ record ExperimentTexts(Texts texts, Function<ClusterException, String> problems)
                 banner.display(
                         Banner.Tone.DANGER,
                         get("failed"),
-                        cause instanceof ClusterException failure ? problems.apply(failure) : cause.toString());
+                        cause instanceof ClusterException failure ? failureMessages.apply(failure) : cause.toString());
             case Outcome.ClusterStopped() ->
                 banner.display(Banner.Tone.WARNING, get("cancelled"), get("clusterStopped"));
             case Outcome.NotHealed(var members) ->

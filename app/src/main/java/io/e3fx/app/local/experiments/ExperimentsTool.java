@@ -52,7 +52,7 @@ public final class ExperimentsTool implements Tool {
     private ExperimentsTool(Page page, ExperimentsViewModel experiments, TimelineViewModel timeline) {
         this.page = page;
         this.experiments = experiments;
-        this.texts = new ExperimentTexts(page.context().texts(), experiments.problems());
+        this.texts = new ExperimentTexts(page.context().texts(), experiments.failureMessages());
         this.lanes = TimelineChart.lanes(timeline, page.context().texts());
     }
 

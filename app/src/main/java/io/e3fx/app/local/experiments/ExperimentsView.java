@@ -119,7 +119,7 @@ final class ExperimentsView extends BorderPane {
         action.setText(texts.get("button." + phase));
         action.setAccessibleText(action.getText());
         action.setGraphic(new IconView(isIdle ? Icon.START : Icon.STOP));
-        Nodes.style(action, Styles.ACCENT, isIdle);
+        Nodes.toggleStyleClass(action, Styles.ACCENT, isIdle);
         placeholder.setText(texts.get(isIdle ? "notRun" : "checking"));
 
         Optional<Report> report = Optional.ofNullable(model.reports().get(experiment));
@@ -152,8 +152,8 @@ final class ExperimentsView extends BorderPane {
     private void drawEvent(Labeled cell, ExperimentEvent event) {
         boolean isObservation = event instanceof ExperimentEvent.Observed;
         boolean isExpected = event instanceof ExperimentEvent.Observed observed && observed.isExpected();
-        Nodes.style(cell, "expected", isExpected);
-        Nodes.style(cell, "unexpected", isObservation && !isExpected);
+        Nodes.toggleStyleClass(cell, "expected", isExpected);
+        Nodes.toggleStyleClass(cell, "unexpected", isObservation && !isExpected);
         Icon result = isExpected ? Icon.CHECK : Icon.WARNING;
         cell.setGraphic(Nodes.row(
                 "experiment-lead",

@@ -28,7 +28,7 @@ public final class ExperimentsViewModel {
 
     private final KnownCluster cluster;
     private final Background background;
-    private final Function<ClusterException, String> problems;
+    private final Function<ClusterException, String> failureMessages;
     private final ObjectProperty<Experiment> selected = new SimpleObjectProperty<>(Experiment.KILL_LEADER);
     private final ObjectProperty<Duration> hold = new SimpleObjectProperty<>(Experiment.DEFAULT_HOLD);
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
@@ -36,15 +36,16 @@ public final class ExperimentsViewModel {
     private Optional<ExperimentRun> run = Optional.empty();
 
     /** Creates the model for the cluster in the given folder. Another process may own the cluster. */
-    public ExperimentsViewModel(Path folder, Background background, Function<ClusterException, String> problems) {
-        this.problems = problems;
+    public ExperimentsViewModel(
+            Path folder, Background background, Function<ClusterException, String> failureMessages) {
+        this.failureMessages = failureMessages;
         this.cluster = new KnownCluster(folder);
         this.background = background;
     }
 
     /** Returns the function that converts the failure of a cluster command to a message for the user. */
-    Function<ClusterException, String> problems() {
-        return problems;
+    Function<ClusterException, String> failureMessages() {
+        return failureMessages;
     }
 
     /** The experiment that is shown. It does not change while an experiment is running. */

@@ -47,7 +47,7 @@ final class LogsView extends BorderPane {
         view = new TextView(buffer, List.of(), TextNames.of(ui.text("title"), page::text));
         view.setId("log");
         view.wrapsProperty().bind(context.choices().wrapsProperty());
-        finder = new Finder(context.values(), buffer, view::find, view::requestFocus);
+        finder = new Finder(context.values(), buffer, view::highlightMatches, view::requestFocus);
         names.getChildren().add(button(Optional.empty(), ui.text("all")));
         HBox head = Nodes.row(
                 "tool-head",

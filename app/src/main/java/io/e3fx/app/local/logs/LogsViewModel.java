@@ -29,7 +29,7 @@ final class LogsViewModel implements AutoCloseable {
     private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     private final BooleanProperty follows = new SimpleBooleanProperty(true);
     private List<String> members = List.of();
-    private LogBuffer end = LogBuffer.EMPTY;
+    private LogBuffer buffer = LogBuffer.EMPTY;
     private boolean isVisible;
 
     LogsViewModel(LocalViewModel local, Background background) {
@@ -94,28 +94,28 @@ final class LogsViewModel implements AutoCloseable {
         reading.cancel();
         if (isVisible && follows.get()) {
             List<String> names = member.get().map(List::of).orElse(members);
-            reading.run(() -> first(names), this::begin);
+            reading.run(() -> readInitial(names), this::begin);
         }
     }
 
     private record First(MergedLogs tail, List<String> lines) {}
 
-    private First first(List<String> names) {
+    private First readInitial(List<String> names) {
         var tail = new MergedLogs(
                 names.stream().flatMap(name -> local.log(name).stream()).toList(), (_, prefix) -> prefix);
         return new First(tail, lines(() -> tail.last(MAX_LINES)));
     }
 
     private void begin(First first) {
-        end = LogBuffer.EMPTY.with(first.lines());
-        text.set(end.text());
+        buffer = LogBuffer.EMPTY.with(first.lines());
+        text.set(buffer.text());
         poll(first.tail());
     }
 
     private void poll(MergedLogs tail) {
         reading.run(POLL_INTERVAL, () -> lines(tail::next), lines -> {
-            end = end.with(lines);
-            text.set(end.text());
+            buffer = buffer.with(lines);
+            text.set(buffer.text());
             poll(tail);
         });
     }

@@ -22,7 +22,7 @@ final class AdvertisedUrls {
         // Skip the check for another cluster with the same IDs. No keys are read here, and the session runs that check
         // later.
         this.locator = new MemberLocator(
-                access.entered(),
+                access.enteredAddresses(),
                 access.scheduler(),
                 new MemberPoller(client, access.scheduler())::poll,
                 (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
@@ -34,7 +34,7 @@ final class AdvertisedUrls {
      *
      * @param respondingId the ID of the member that has just responded at the entered address
      */
-    List<ConnectionFinding.UnreachableMember> elsewhere(List<Member> members, String respondingId)
+    List<ConnectionFinding.UnreachableMember> unreachableMembers(List<Member> members, String respondingId)
             throws InterruptedException {
         return locator.locate(members).locations().stream()
                 .filter(location -> location.response().isEmpty())

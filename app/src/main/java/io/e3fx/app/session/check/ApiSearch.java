@@ -32,8 +32,8 @@ public final class ApiSearch {
      *     blocks gRPC may be hiding v3 keys
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
-        Use v2 = use(access.with(ApiVersion.V2), true);
-        Use v3 = use(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
+        Use v2 = probe(access.with(ApiVersion.V2), true);
+        Use v3 = probe(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
         if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
             return Optional.of(ApiVersion.V2);
         }
@@ -41,7 +41,7 @@ public final class ApiSearch {
     }
 
     /** Probes one API. Lists keys only if {@code looksForKeys} is set, because a v3 listing walks etcd's index. */
-    private static Use use(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
+    private static Use probe(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             if (looksForKeys) {
                 return FirstChild.of(client, access.start()).isPresent() ? Use.HAS_KEYS : Use.EMPTY;
@@ -54,7 +54,7 @@ public final class ApiSearch {
                 // API: v2 reports the mistake, whereas v3 would just show an empty prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
-                        && use(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
+                        && probe(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
                 return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;

@@ -20,9 +20,9 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
         /**
          * The step succeeded.
          *
-         * @param fact a detail to display, such as an address, issuer or version
+         * @param detail a detail to display, such as an address, issuer or version
          */
-        record Passed(Duration duration, String fact) implements Step {}
+        record Passed(Duration duration, String detail) implements Step {}
 
         /** The step found a problem, but the connection is usable. */
         record Warned(Duration duration, ConnectionFinding finding) implements Step {}

@@ -131,8 +131,8 @@ public final class ConnectionCheck {
         }
         try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
             Optional<String> version = version(client);
-            if (version.isPresent() && keys(client, version.get())) {
-                members();
+            if (version.isPresent() && checkKeys(client, version.get())) {
+                checkMembers();
             }
             return version.isPresent();
         }
@@ -254,7 +254,7 @@ public final class ConnectionCheck {
         };
     }
 
-    private boolean keys(V2Client client, String version) throws InterruptedException {
+    private boolean checkKeys(V2Client client, String version) throws InterruptedException {
         begin();
         // If no API is detected, diagnose v3, because every etcd since 3.0 should serve it.
         ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
@@ -343,7 +343,7 @@ public final class ConnectionCheck {
         }
     }
 
-    private void members() throws InterruptedException {
+    private void checkMembers() throws InterruptedException {
         begin();
         ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
         try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
@@ -351,7 +351,7 @@ public final class ConnectionCheck {
                     client.members().value().stream().limit(MAX_MEMBERS).toList();
             String respondingId = client.stats().value().id();
             List<ConnectionFinding.UnreachableMember> elsewhere =
-                    new AdvertisedUrls(found, client).elsewhere(members, respondingId);
+                    new AdvertisedUrls(found, client).unreachableMembers(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
             // Suggest no address mapping if the user entered the advertised addresses of all unreachable members. Those
             // members are simply down.
@@ -385,8 +385,8 @@ public final class ConnectionCheck {
         return access.scheduler().since(startNanos);
     }
 
-    private boolean passed(CheckStep step, String fact) {
-        report(step, new CheckResult.Step.Passed(elapsed(), fact));
+    private boolean passed(CheckStep step, String detail) {
+        report(step, new CheckResult.Step.Passed(elapsed(), detail));
         return true;
     }
 

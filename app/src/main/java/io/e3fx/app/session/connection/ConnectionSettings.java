@@ -126,7 +126,7 @@ public record ConnectionSettings(
                 ordered, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, environment);
     }
 
-    public ConnectionSettings through(ProcessTunnel tunnel) {
+    public ConnectionSettings withTunnel(ProcessTunnel tunnel) {
         return new ConnectionSettings(
                 endpoints,
                 credentials,
@@ -141,7 +141,7 @@ public record ConnectionSettings(
                 environment);
     }
 
-    public ConnectionSettings in(Environment other) {
+    public ConnectionSettings withEnvironment(Environment other) {
         return new ConnectionSettings(
                 endpoints, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, other);
     }
@@ -223,8 +223,9 @@ public record ConnectionSettings(
      * Returns a copy that logs in as the given user. For a restricted v2 user, the start directory becomes the first
      * directory that the user may read, because the cluster rejects any read of its ancestors.
      */
-    public ConnectionSettings as(Credentials login, Accounts accounts) {
-        TreePath directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
+    public ConnectionSettings withCredentials(Credentials login, Accounts accounts) {
+        TreePath directory =
+                api == ApiVersion.V2 && accounts.isEnabled() ? readableDirectory(login.user(), accounts) : start;
         return new ConnectionSettings(
                 endpoints,
                 Optional.of(login),
@@ -239,7 +240,7 @@ public record ConnectionSettings(
                 environment);
     }
 
-    private TreePath readable(String user, Accounts accounts) {
+    private TreePath readableDirectory(String user, Accounts accounts) {
         List<Role> roles = accounts.user(user).stream()
                 .flatMap(known -> known.roles().stream())
                 .flatMap(role -> accounts.role(role).stream())
@@ -304,7 +305,7 @@ public record ConnectionSettings(
      * Returns the identifiers under which the app stores data about each endpoint. They include the SSH host, because
      * the same URL behind another host is another cluster.
      */
-    public List<String> places() {
+    public List<String> storageKeys() {
         return endpoints.stream().map(endpoint -> endpoint + tunnelSuffix()).toList();
     }
 
@@ -346,13 +347,13 @@ public record ConnectionSettings(
 
     /** Returns client options that accept responses only from the given cluster. */
     public ClientOptions options(ClusterIdentity cluster) {
-        return anyCluster().withCluster(cluster);
+        return optionsForAnyCluster().withCluster(cluster);
     }
 
     /** Returns client options that accept responses from any cluster. */
-    public ClientOptions anyCluster() {
+    public ClientOptions optionsForAnyCluster() {
         ClientOptions options = ClientOptions.defaults()
-                .in(environment)
+                .withEnvironment(environment)
                 .withSeparator(separator)
                 .withTunnel(tunnel());
         if (credentials.isPresent()) {
@@ -365,13 +366,13 @@ public record ConnectionSettings(
     }
 
     /** Returns whether the connection initially allows writes or is read-only. */
-    public ConnectionWriteRule.State writing() {
+    public ConnectionWriteRule.State initialWriteState() {
         return cautions.contains(WriteCaution.READ_ONLY)
                 ? ConnectionWriteRule.State.READ_ONLY
                 : ConnectionWriteRule.State.ALLOWED;
     }
 
-    public EnteredAddresses entered() {
+    public EnteredAddresses enteredAddresses() {
         return new EnteredAddresses(endpoints, addresses.reachable());
     }
 
@@ -383,7 +384,7 @@ public record ConnectionSettings(
 
     /**
      * Returns the key's path, split at this connection's separator. Even if a directory has the same name, the path is
-     * not marked as that directory's {@linkplain TreePath#own own key}.
+     * not marked as that directory's {@linkplain TreePath#asOwnKey own key}.
      */
     public TreePath path(Key key) {
         return TreePath.of(key.bytes(), separator());

@@ -62,7 +62,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
         Matcher reason = V3_MESSAGE.matcher(details);
         String message = reason.find() ? reason.group() : "";
         return NextStep.of(message)
-                .map(step -> texts.get("problem.rejected", message, texts.get(step.text())))
+                .map(step -> texts.get("problem.rejected", message, texts.get(step.messageKey())))
                 .orElseGet(() -> texts.get("problem.unreachable"));
     }
 
@@ -72,7 +72,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
         return texts.get(
                 "problem.rejected",
                 message.replaceFirst("\\.$", ""),
-                texts.get(NextStep.of(error).text()));
+                texts.get(NextStep.of(error).messageKey()));
     }
 
     private String explain(EtcdError error) {

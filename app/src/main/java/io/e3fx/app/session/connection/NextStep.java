@@ -88,7 +88,7 @@ enum NextStep {
                 .orElse(0);
     }
 
-    String text() {
+    String messageKey() {
         return "problem.step." + name();
     }
 }

@@ -34,7 +34,7 @@ public final class TlsProbe {
      * @param limit the connect and read timeout
      */
     public TlsProbe(ConnectionSettings access, Duration limit, InstantSource clock) {
-        this.handshake = TlsHandshake.of(access.anyCluster(), limit);
+        this.handshake = TlsHandshake.of(access.optionsForAnyCluster(), limit);
         this.clock = clock;
     }
 
@@ -89,7 +89,7 @@ public final class TlsProbe {
 
     /** Whether the server responds to plain HTTP. Some plaintext servers hang on a TLS handshake instead of failing. */
     private boolean speaksPlain(Endpoint endpoint) {
-        int millis = Math.toIntExact(handshake.limit().toMillis());
+        int millis = Math.toIntExact(handshake.timeout().toMillis());
         try (Socket plain = handshake.connect(endpoint)) {
 
             plain.setSoTimeout(millis);

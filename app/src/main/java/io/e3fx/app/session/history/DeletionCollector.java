@@ -28,7 +28,7 @@ final class DeletionCollector {
      * The revision of the newest deletion from which keys were dropped to stay within the limits, or 0 if none were
      * dropped.
      */
-    private long cutRevision;
+    private long truncatedRevision;
 
     private int omittedCount;
 
@@ -44,7 +44,7 @@ final class DeletionCollector {
             remove(earlier);
         }
         long revision = event.node().modRevision();
-        if (event.isDelete() && revision >= cutRevision) {
+        if (event.isDelete() && revision >= truncatedRevision) {
             event.prevNode().ifPresent(before -> add(before, revision));
         }
     }
@@ -53,13 +53,13 @@ final class DeletionCollector {
     List<Deletion> deletions() {
         List<Deletion> all = new ArrayList<>();
         deletions.forEach((revision, keys) -> all.add(
-                new Deletion(revision, List.copyOf(keys.values()), revision == cutRevision ? omittedCount : 0)));
+                new Deletion(revision, List.copyOf(keys.values()), revision == truncatedRevision ? omittedCount : 0)));
         return all.reversed();
     }
 
     /** Whether keys were dropped because the limit on their number or total size was exceeded. */
-    boolean isCut() {
-        return cutRevision > 0;
+    boolean isTruncated() {
+        return truncatedRevision > 0;
     }
 
     private void add(KeyNode before, long revision) {
@@ -70,8 +70,8 @@ final class DeletionCollector {
         keyBytes += deleted.key().bytes().size();
         while (byKey.size() > maxKeys || keyBytes > maxKeyBytes) {
             DeletedKey dropped = deletions.firstEntry().getValue().lastEntry().getValue();
-            omittedCount = dropped.deletedRevision() == cutRevision ? omittedCount + 1 : 1;
-            cutRevision = dropped.deletedRevision();
+            omittedCount = dropped.deletedRevision() == truncatedRevision ? omittedCount + 1 : 1;
+            truncatedRevision = dropped.deletedRevision();
             remove(dropped);
         }
     }

@@ -8,7 +8,7 @@ public record KeyChange(TreePath key, long revision, boolean isCreate, boolean i
 
     public static KeyChange of(Event event) {
         TreePath key = event.node().path();
-        return new KeyChange(key.isOwn() ? key.parent() : key, event.revision(), event.isCreate(), event.isDelete());
+        return new KeyChange(key.isOwnKey() ? key.parent() : key, event.revision(), event.isCreate(), event.isDelete());
     }
 
     public boolean affects(TreePath path) {

@@ -43,9 +43,9 @@ public final class PastKeys {
      *
      * @param deletions newest first
      * @param coverage the revisions that were searched
-     * @param isCut whether a limit was reached, so that the oldest deletions are incomplete or missing
+     * @param isTruncated whether a limit was reached, so that the oldest deletions are incomplete or missing
      */
-    public record Deletions(List<Deletion> deletions, Coverage coverage, boolean isCut) {
+    public record Deletions(List<Deletion> deletions, Coverage coverage, boolean isTruncated) {
         public Deletions {
             deletions = List.copyOf(deletions);
         }
@@ -56,9 +56,9 @@ public final class PastKeys {
      *
      * @param changes newest first
      * @param coverage the revisions that were searched
-     * @param isCut whether older changes were omitted because of a limit
+     * @param isTruncated whether older changes were omitted because of a limit
      */
-    public record Changes(List<Event> changes, Coverage coverage, boolean isCut) {
+    public record Changes(List<Event> changes, Coverage coverage, boolean isTruncated) {
         public Changes {
             changes = List.copyOf(changes);
         }
@@ -83,7 +83,7 @@ public final class PastKeys {
         AtomicLong count = new AtomicLong();
         return new PastKeys(
                 keys,
-                (key, below, maxRevisions, sink) -> history.past(key, below, maxRevisions, event -> {
+                (key, below, maxRevisions, sink) -> history.readChanges(key, below, maxRevisions, event -> {
                     sink.accept(event);
                     if (count.incrementAndGet() % PROGRESS_CHANGES == 0) {
                         progress.accept(count.get());
@@ -107,13 +107,13 @@ public final class PastKeys {
             // The key has not changed in the searched revisions.
             keys.getAt(key).filter(now -> now.value().isPresent()).ifPresent(now -> newest.add(version(now)));
         }
-        return newest.found(coverage);
+        return newest.toChanges(coverage);
     }
 
     /** Returns all changes to a key or directory, each with the previous value. */
-    public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
+    public Changes changes(Watch watch, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();
-        return newest.found(read(place, maxRevisions, newest::add));
+        return newest.toChanges(read(watch, maxRevisions, newest::add));
     }
 
     /**
@@ -124,7 +124,7 @@ public final class PastKeys {
         DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
 
         Coverage coverage = read(Watch.subtree(path), maxRevisions, collector::accept);
-        return new Deletions(collector.deletions(), coverage, collector.isCut());
+        return new Deletions(collector.deletions(), coverage, collector.isTruncated());
     }
 
     /**
@@ -149,14 +149,14 @@ public final class PastKeys {
         }
     }
 
-    private Coverage read(Watch place, long maxRevisions, Consumer<Event> sink)
+    private Coverage read(Watch watch, long maxRevisions, Consumer<Event> sink)
             throws EtcdException, InterruptedException {
-        return history.past(
-                place.key().key(),
-                place.below(),
+        return history.readChanges(
+                watch.key().key(),
+                watch.below(),
                 maxRevisions,
                 change -> sink.accept(
-                        Markers.event(keys.locate(change.node().key()).plain(), change)));
+                        Markers.event(keys.locate(change.node().key()).asPlainPath(), change)));
     }
 
     private static Event version(KeyNode node) {
@@ -168,19 +168,19 @@ public final class PastKeys {
     private static final class Newest {
         private final Deque<Event> changes = new ArrayDeque<>();
         private long bytes;
-        private boolean isCut;
+        private boolean isTruncated;
 
         void add(Event event) {
             changes.add(event);
             bytes += size(event);
             while (changes.size() > BOUNDS.maxNodes() || (bytes > BOUNDS.maxValueBytes() && changes.size() > 1)) {
                 bytes -= size(changes.remove());
-                isCut = true;
+                isTruncated = true;
             }
         }
 
-        Changes found(Coverage coverage) {
-            return new Changes(List.copyOf(changes).reversed(), coverage, isCut);
+        Changes toChanges(Coverage coverage) {
+            return new Changes(List.copyOf(changes).reversed(), coverage, isTruncated);
         }
 
         private static long size(Event event) {

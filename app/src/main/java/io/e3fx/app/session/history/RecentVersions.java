@@ -46,7 +46,7 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
      * Returns this history with the key's current version added. Keeps the older versions only if {@code current} is
      * the newest of them or directly follows it.
      */
-    public RecentVersions then(KeyEntry current) {
+    public RecentVersions withCurrent(KeyEntry current) {
         KeyEntry newest = versions.getFirst();
         if (!newest.key().equals(current.key()) || newest.createRevision() != current.createRevision()) {
             return of(current);

@@ -29,9 +29,9 @@ public final class ClusterMaintenance {
          * Reports progress.
          *
          * @param member the member being processed
-         * @param share the completed fraction of the whole operation, from 0 to 1
+         * @param fraction the completed fraction of the whole operation, from 0 to 1
          */
-        void at(String member, double share);
+        void onProgress(String member, double fraction);
     }
 
     /** How an operation ended if none of its requests failed. Immutable. */
@@ -148,7 +148,7 @@ public final class ClusterMaintenance {
                     return new Outcome.Cancelled();
                 }
                 ObservedMember member = members.get(i);
-                monitor.at(member.name(), (double) i / members.size());
+                monitor.onProgress(member.name(), (double) i / members.size());
                 done.add(SpaceReclaim.defragment(maintenance, member));
             }
             return new Outcome.Done();

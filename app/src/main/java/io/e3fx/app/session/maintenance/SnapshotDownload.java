@@ -109,7 +109,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
             maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
                 out.write(bytes);
                 long size = written.addAndGet(bytes.length);
-                monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
+                monitor.onProgress(member.name(), (double) size / Math.max(1, size + remaining));
                 return !monitor.isCancelled();
             });
             if (monitor.isCancelled()) {

@@ -34,7 +34,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
         maintenance.requireRoot();
         List<ObservedMember> voters = members.ready();
         for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
-            monitor.at(voters.get(i).name(), (double) i / voters.size());
+            monitor.onProgress(voters.get(i).name(), (double) i / voters.size());
             compact(voters.get(i), revision);
             done.add(defragment(maintenance, voters.get(i)));
         }

@@ -37,7 +37,7 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
         this.cluster = cluster;
     }
 
-    public void use(List<Endpoint> all) {
+    public void useEndpoints(List<Endpoint> all) {
         endpoints = all;
     }
 

@@ -38,7 +38,7 @@ public final class MemberPollLoop implements Runnable {
     private final WatchLoop watch;
     private final ExecutorService executor;
     private final Consumer<? super ObservedCluster> sink;
-    private final Consumer<? super Map<Endpoint, ObservedState>> found;
+    private final Consumer<? super Map<Endpoint, ObservedState>> stateListener;
     private final MemberPoller poller;
     private final MemberObserver observer;
     private final Lock observing = new ReentrantLock();
@@ -52,7 +52,7 @@ public final class MemberPollLoop implements Runnable {
      *
      * @param watch the key watch; it is reopened when the credentials stop working, so that it reports the failure
      * @param sink receives the state of the members
-     * @param found receives the usable endpoints and their members' states; configured endpoints come first
+     * @param stateListener receives the usable endpoints and their members' states; configured endpoints come first
      */
     public MemberPollLoop(
             ClusterClient client,
@@ -62,15 +62,15 @@ public final class MemberPollLoop implements Runnable {
             PeerConnections.Metrics metrics,
             ExecutorService executor,
             Consumer<? super ObservedCluster> sink,
-            Consumer<? super Map<Endpoint, ObservedState>> found) {
+            Consumer<? super Map<Endpoint, ObservedState>> stateListener) {
 
         this.access = access;
         this.watch = watch;
-        this.found = found;
+        this.stateListener = stateListener;
         this.executor = executor;
         this.sink = sink;
         this.poller = new MemberPoller(client, access.scheduler());
-        this.observer = new MemberObserver(poller, access.entered(), twins, metrics);
+        this.observer = new MemberObserver(poller, access.enteredAddresses(), twins, metrics);
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class MemberPollLoop implements Runnable {
             if (forgetsPeers) {
                 observer.forgetPeers();
             }
-            ObservedCluster view = observer.poll(executor, this::withIndexes, found);
+            ObservedCluster view = observer.poll(executor, this::withIndexes, stateListener);
             if (view.failure().filter(EtcdException::needsLogin).isPresent()) {
                 isDenied = true;
             }

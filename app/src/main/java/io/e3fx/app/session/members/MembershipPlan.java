@@ -61,7 +61,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
 
     public Quorum before() {
         return new Quorum(cluster.voters().size(), (int)
-                cluster.voters().stream().filter(this::counts).count());
+                cluster.voters().stream().filter(this::countsTowardQuorum).count());
     }
 
     /**
@@ -70,7 +70,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
      */
     public Quorum after() {
         Quorum now = before();
-        int healthy = targetIs(this::counts) ? 1 : 0;
+        int healthy = targetIs(this::countsTowardQuorum) ? 1 : 0;
         boolean isVoter = targetIs(member -> !member.isLearner());
         return switch (change) {
             case MemberChange.Add add -> add.isLearner() ? now : now.plus(1, 0);
@@ -114,7 +114,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
         };
     }
 
-    private boolean counts(ObservedMember member) {
+    private boolean countsTowardQuorum(ObservedMember member) {
         return isHealthy(member) && !moved.contains(member.id());
     }
 

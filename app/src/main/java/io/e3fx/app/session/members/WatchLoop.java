@@ -92,7 +92,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                 }
                 wasDown |= !wasOpen && failure.is(Reason.UNREACHABLE);
                 isSuspended = failure.mayNeedLogin();
-                pause = wasOpen ? FIRST_PAUSE : longer(pause);
+                pause = wasOpen ? FIRST_PAUSE : nextBackoff(pause);
                 Optional<Reason> kind = Optional.of(failure.reason());
                 if (wasOpen || isSuspended || !reported.equals(kind)) {
                     sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
@@ -150,7 +150,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
      *
      * @param observedStates the state of the member at each usable endpoint
      */
-    public void follow(Map<Endpoint, ObservedState> observedStates) {
+    public void onMemberStates(Map<Endpoint, ObservedState> observedStates) {
         isLeaderless = observedStates.containsValue(ObservedState.LEADERLESS);
         WatchStream stream = current;
         if (stream == null) {
@@ -281,7 +281,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         sink.accept(new WatchUpdate.Changed(event));
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration nextBackoff(Duration pause) {
         Duration doubled = pause.multipliedBy(2);
         return doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
     }

@@ -159,13 +159,13 @@ public record CommandCalls(V3Calls calls) {
         if (isFiltered || range.getSortOrder() != RangeRequest.SortOrder.NONE) {
             requireLoadable(count(range.clone()));
         }
-        if (isLimited(range.build())) {
+        if (needsLimit(range.build())) {
             range.setLimit(MAX_KEYS);
         }
     }
 
     /** Whether the request contains a range that could return more than {@link #MAX_KEYS} keys. */
-    public static boolean isLimited(Message request) {
+    public static boolean needsLimit(Message request) {
         return operations(request).stream()
                 .anyMatch(one -> one instanceof RangeRequest range
                         && !range.getRangeEnd().isEmpty()
@@ -174,9 +174,9 @@ public record CommandCalls(V3Calls calls) {
     }
 
     /** Whether a range in this response was truncated at {@link #MAX_KEYS}. */
-    public static boolean isCut(Message response) {
+    public static boolean isTruncated(Message response) {
         return response instanceof TxnResponse txn
-                ? txn.getResponsesList().stream().anyMatch(one -> isCut(one.getResponseRange()))
+                ? txn.getResponsesList().stream().anyMatch(one -> isTruncated(one.getResponseRange()))
                 : response instanceof RangeResponse range && range.getMore() && range.getKvsCount() == MAX_KEYS;
     }
 
@@ -195,9 +195,9 @@ public record CommandCalls(V3Calls calls) {
     /** The first {@link #MAX_COMPLETIONS} readable keys with this prefix, each cut after its next separator. */
     public List<Bytes> complete(Bytes prefix) throws EtcdException, InterruptedException {
         Set<Bytes> names = new LinkedHashSet<>();
-        for (ByteRange readable : calls.readableOf(ByteRange.below(Pairs.bytes(prefix)))) {
+        for (ByteRange readable : calls.readableOf(ByteRange.withPrefix(Pairs.bytes(prefix)))) {
             ByteString from = readable.from();
-            for (boolean hasMore = true; hasMore && readable.has(from) && names.size() < MAX_COMPLETIONS; ) {
+            for (boolean hasMore = true; hasMore && readable.contains(from) && names.size() < MAX_COMPLETIONS; ) {
                 var request = RangeReader.request(readable.startingAt(from)).setKeysOnly(true);
                 RangeResponse page = new RangeReader(calls, 0).read(request.setLimit(MAX_COMPLETIONS));
                 for (KeyValue pair : page.getKvsList()) {
@@ -207,7 +207,7 @@ public record CommandCalls(V3Calls calls) {
                     names.add(name);
                     from = end == 0
                             ? ByteRange.after(pair.getKey())
-                            : ByteRange.below(Pairs.bytes(name)).end();
+                            : ByteRange.withPrefix(Pairs.bytes(name)).end();
                 }
                 hasMore = page.getMore();
             }

@@ -59,7 +59,7 @@ public final class RequestLog implements RequestListener {
         if ("true".equals(request.query().get("wait")) || request.path().equals("/v3/watch")) {
             return LoggedRequest.Origin.WATCH;
         }
-        return request.isConfirmation() ? LoggedRequest.Origin.POLL : origin;
+        return request.isQuorumCheck() ? LoggedRequest.Origin.POLL : origin;
     }
 
     private static LoggedRequest.BodyState state(Exchange exchange) {
@@ -67,7 +67,7 @@ public final class RequestLog implements RequestListener {
         if (body.length() > MAX_BODY_LENGTH) {
             return LoggedRequest.BodyState.TOO_LARGE;
         }
-        return Secrets.mayHold(exchange.url().getPath()) && body.contains("password")
+        return Secrets.mayContainPassword(exchange.url().getPath()) && body.contains("password")
                 ? LoggedRequest.BodyState.SECRET
                 : LoggedRequest.BodyState.WHOLE;
     }

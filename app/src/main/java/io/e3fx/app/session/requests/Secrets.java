@@ -26,7 +26,7 @@ public final class Secrets {
     }
 
     /** Whether the body of a request to this path may hold a password. */
-    static boolean mayHold(String path) {
+    static boolean mayContainPassword(String path) {
         return USERS.matcher(path).matches();
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param tabs the open keys by cluster ID, most recently used cluster first
  * @param production the addresses marked as production, most recently marked first
  * @param marks the marked keys and directories by cluster ID, most recently changed first
- * @param leftOnV2 the first address of each cluster that the user switched to v2, most recent first
+ * @param lastUsedWithV2 the first address of each cluster that the user switched to v2, most recent first
  */
 public record KnownClusters(
         List<Connection> connections,
@@ -30,7 +30,7 @@ public record KnownClusters(
         Map<String, OpenTabs> tabs,
         List<String> production,
         Map<String, Marks> marks,
-        List<String> leftOnV2) {
+        List<String> lastUsedWithV2) {
 
     /**
      * The marked keys and directories of one cluster. Immutable.
@@ -68,7 +68,7 @@ public record KnownClusters(
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
         production = List.copyOf(production);
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
-        leftOnV2 = List.copyOf(leftOnV2);
+        lastUsedWithV2 = List.copyOf(lastUsedWithV2);
     }
 
     static KnownClusters none() {
@@ -76,16 +76,16 @@ public record KnownClusters(
     }
 
     KnownClusters with(List<Connection> saved) {
-        return new KnownClusters(saved, open, recent, tabs, production, marks, leftOnV2);
+        return new KnownClusters(saved, open, recent, tabs, production, marks, lastUsedWithV2);
     }
 
     KnownClusters withOpen(List<Connection> pages) {
-        return new KnownClusters(connections, pages, recent, tabs, production, marks, leftOnV2);
+        return new KnownClusters(connections, pages, recent, tabs, production, marks, lastUsedWithV2);
     }
 
     /** Records the keyspace that the user selected at this address. */
     KnownClusters withKeyspace(String address, ApiVersion api) {
-        List<String> next = Stream.concat(Stream.of(address), leftOnV2.stream())
+        List<String> next = Stream.concat(Stream.of(address), lastUsedWithV2.stream())
                 .filter(each -> api == ApiVersion.V2 || !each.equals(address))
                 .distinct()
                 .limit(MAX_CLUSTERS)
@@ -105,14 +105,14 @@ public record KnownClusters(
                 tabs,
                 production,
                 marks,
-                leftOnV2);
+                lastUsedWithV2);
     }
 
     /** Records a cluster's open keys, and makes it the most recently used cluster. */
     KnownClusters with(String clusterId, OpenTabs keys) {
         Map<String, OpenTabs> next =
                 putFirst(tabs, clusterId, keys, keys.paths().isEmpty(), MAX_CLUSTERS);
-        return new KnownClusters(connections, open, recent, next, production, marks, leftOnV2);
+        return new KnownClusters(connections, open, recent, next, production, marks, lastUsedWithV2);
     }
 
     KnownClusters withProduction(List<String> addresses) {
@@ -120,20 +120,20 @@ public record KnownClusters(
                 .distinct()
                 .limit(MAX_MARKS)
                 .toList();
-        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2);
     }
 
     KnownClusters withoutProduction(List<String> addresses) {
         List<String> next = production.stream()
                 .filter(address -> !addresses.contains(address))
                 .toList();
-        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2);
     }
 
     /** Replaces the bookmarks and watched paths of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
         Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
-        return new KnownClusters(connections, open, recent, tabs, production, next, leftOnV2);
+        return new KnownClusters(connections, open, recent, tabs, production, next, lastUsedWithV2);
     }
 
     /**

@@ -61,7 +61,7 @@ final class SettingsJson {
                 .with("columns", columns)
                 .with("recent", clusters.recent())
                 .with("production", clusters.production())
-                .with("leftOnV2", clusters.leftOnV2())
+                .with("leftOnV2", clusters.lastUsedWithV2())
                 .with("tabs", tabs)
                 .with("bookmarks", marks)
                 .with("connections", json(clusters.connections()))
@@ -111,7 +111,7 @@ final class SettingsJson {
         return JsonObject.EMPTY
                 .with("key", key.bytes())
                 .with("separator", key.separator())
-                .with("own", key.isOwn());
+                .with("own", key.isOwnKey());
     }
 
     /** Reads keys from both the format 2 field and the older format 1 field. */
@@ -126,7 +126,7 @@ final class SettingsJson {
 
     private static TreePath key(JsonObject json) {
         char separator = text(json, "separator").orElse("/").charAt(0);
-        return new TreePath(Bytes.parse(json.text("key")), separator, json.is("own"));
+        return new TreePath(Bytes.parse(json.text("key")), separator, json.isTrue("own"));
     }
 
     private static Optional<TreePath> shownKey(JsonObject json) {
@@ -175,7 +175,7 @@ final class SettingsJson {
                         .filter(text -> text.length() == 1 && TreePath.SEPARATORS.contains(text))
                         .map(text -> text.charAt(0))
                         .orElse(defaults.separator()),
-                json.is("keepClustersRunning"));
+                json.isTrue("keepClustersRunning"));
     }
 
     private static Settings.Dividers dividers(JsonObject json, Settings.Dividers defaults) {
@@ -200,7 +200,7 @@ final class SettingsJson {
                 .toList();
         return numbers.size() == 4
                 ? Optional.of(new Settings.Bounds(
-                        numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), json.is("maximized")))
+                        numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), json.isTrue("maximized")))
                 : Optional.empty();
     }
 

@@ -127,12 +127,14 @@ public final class SettingsStore {
 
     /** Stores the keyspace that the user selected. */
     public void rememberKeyspace(ConnectionSettings access) {
-        clusters.set(clusters.get().withKeyspace(access.places().getFirst(), access.api()));
+        clusters.set(clusters.get().withKeyspace(access.storageKeys().getFirst(), access.api()));
     }
 
     /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
     public ConnectionSettings withLastKeyspace(ConnectionSettings access) {
-        boolean isV2 = settings.clusters().leftOnV2().contains(access.places().getFirst());
+        boolean isV2 = settings.clusters()
+                .lastUsedWithV2()
+                .contains(access.storageKeys().getFirst());
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
 

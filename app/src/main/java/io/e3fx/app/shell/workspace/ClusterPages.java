@@ -119,7 +119,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     }
 
     /** Whether the cluster also serves the other API version. */
-    public boolean hasOther() {
+    public boolean hasOtherApi() {
         return counts.get().serves(access().api().other());
     }
 

@@ -283,7 +283,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             if (update instanceof WatchUpdate.Changed(Event event)) {
                 guard.observe(event.node());
             } else if (update instanceof WatchUpdate.Reload) {
-                guard.forgetSample();
+                guard.invalidateSample();
                 // Let the guard look for Kubernetes data now, so that the next write need not wait. If this fails, that
                 // write repeats the search.
                 var _ = background.request(

@@ -29,7 +29,7 @@ final class KeyspaceSwitch extends HBox {
         this.texts = texts;
         getStyleClass().add("keyspaces");
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            ToggleButton button = Nodes.rigid(new ToggleButton());
+            ToggleButton button = Nodes.unshrinkable(new ToggleButton());
             button.getStyleClass().addAll(api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL, Styles.SMALL);
             button.setId("api-" + api);
             button.setTooltip(new Tooltip());

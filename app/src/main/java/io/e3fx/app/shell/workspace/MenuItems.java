@@ -41,7 +41,7 @@ public final class MenuItems {
     /** Creates an item without an accelerator, because only one item per window may register a given accelerator. */
     public MenuItem item(AppCommand command) {
         MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
-        item.setText(texts.get(command.text()));
+        item.setText(texts.get(command.textKey()));
         item.setMnemonicParsing(false);
         table.flatMap(commands -> commands.enabledProperty(command))
                 .orElse(false)
@@ -97,7 +97,7 @@ public final class MenuItems {
     }
 
     /** Hides empty submenus and redundant separators. Returns whether the menu still has a visible item. */
-    public static boolean tidy(List<MenuItem> items) {
+    public static boolean hideRedundantItems(List<MenuItem> items) {
         boolean hasItems = false;
         Optional<MenuItem> separator = Optional.empty();
         for (MenuItem item : items) {
@@ -105,7 +105,7 @@ public final class MenuItems {
                 item.setVisible(false);
                 separator = hasItems ? Optional.of(item) : Optional.empty();
             } else if (item instanceof Menu submenu) {
-                show(item, tidy(submenu.getItems()));
+                show(item, hideRedundantItems(submenu.getItems()));
             }
             if (item.isVisible()) {
                 separator.ifPresent(line -> line.setVisible(true));

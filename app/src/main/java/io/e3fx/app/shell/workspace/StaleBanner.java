@@ -58,21 +58,21 @@ final class StaleBanner {
         this.members = members;
         this.memberData = memberData;
         this.context = context;
-        this.start = small(Icon.START, "stale.start", startLocal);
-        this.cancel = small(Icon.CLOSE, "local.cancel", members::stop);
+        this.start = smallButton(Icon.START, "stale.start", startLocal);
+        this.cancel = smallButton(Icon.CLOSE, "local.cancel", members::stop);
         cancel.setId("cancel-start");
         Nodes.ignoreDoubleClicks(cancel);
-        this.retry = small(Icon.RESTART, "stale.retry", () -> {
+        this.retry = smallButton(Icon.RESTART, "stale.retry", () -> {
             tunnel.ifPresent(ProcessTunnel::retry);
             reconnect.run();
             if (memberData.shownProperty().get().isPresent()) {
                 memberData.show();
             }
         });
-        this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
-        this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
-        this.refresh = small(Icon.REFRESH, "stale.refresh", refresh);
-        this.showMemberData = small(Icon.KEY, "stale.showMemberData", memberData::show);
+        this.showOther = smallButton(Icon.CONNECT, "stale.showOther", showOther);
+        this.signIn = smallButton(Icon.CONNECT, "stale.signIn", signIn);
+        this.refresh = smallButton(Icon.REFRESH, "stale.refresh", refresh);
+        this.showMemberData = smallButton(Icon.KEY, "stale.showMemberData", memberData::show);
         showMemberData.setId("show-member-data");
     }
 
@@ -144,7 +144,7 @@ final class StaleBanner {
         banner.display(now.tone(), context.texts().get(title), message, button);
     }
 
-    private Button small(Icon icon, String name, Runnable action) {
+    private Button smallButton(Icon icon, String name, Runnable action) {
         return Nodes.button(icon, context.texts().get(name), action, Styles.SMALL);
     }
 }

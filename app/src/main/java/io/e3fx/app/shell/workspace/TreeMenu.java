@@ -66,7 +66,7 @@ final class TreeMenu {
         popup = session.isSnapshot() ? snapshotMenu() : clusterMenu();
         popup.setOnShowing(_ -> {
             update();
-            MenuItems.tidy(popup.getItems());
+            MenuItems.hideRedundantItems(popup.getItems());
         });
         tree.setMenu(popup);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);

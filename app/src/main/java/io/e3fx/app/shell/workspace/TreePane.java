@@ -84,7 +84,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
 
         Button travel = Nodes.button(
                 Icon.HISTORY,
-                texts.get(AppCommand.BROWSE_REVISION.text()),
+                texts.get(AppCommand.BROWSE_REVISION.textKey()),
                 () -> commands.run(AppCommand.BROWSE_REVISION),
                 Styles.SMALL,
                 Styles.FLAT);
@@ -110,7 +110,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         setTop(head);
         Nodes.show(empty, false);
         StackPane keys = new StackPane();
-        Nodes.fill(keys, tree, empty);
+        Nodes.addLazily(keys, tree, empty);
         search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
@@ -144,7 +144,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         Optional<KeyCount> other = counts.of(api.other())
                 .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
         Nodes.show(showOther, other.isPresent());
-        Nodes.style(firstKey, Styles.ACCENT, other.isEmpty());
+        Nodes.toggleStyleClass(firstKey, Styles.ACCENT, other.isEmpty());
         empty.setTexts(
                 other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
                         .orElseGet(() -> texts.get("tree.none.title")),

@@ -16,13 +16,13 @@ final class ValueCommands {
     private ValueCommands() {}
 
     static void register(CommandTable table, EditorView editor, ValueChoices choices) {
-        table.on(AppCommand.FIND, finding(editor, Finder::find))
-                .on(AppCommand.REPLACE, finding(editor, Finder::replace))
-                .on(AppCommand.FIND_NEXT, finding(editor, Finder::next))
-                .on(AppCommand.FIND_PREVIOUS, finding(editor, Finder::previous))
-                .on(AppCommand.GO_TO_LINE, value(editor, ValuePane::goToLine))
-                .on(AppCommand.FORMAT, value(editor, ValuePane::prettyPrint))
-                .on(AppCommand.MINIFY, value(editor, ValuePane::minify))
+        table.on(AppCommand.FIND, finderAction(editor, Finder::find))
+                .on(AppCommand.REPLACE, finderAction(editor, Finder::replace))
+                .on(AppCommand.FIND_NEXT, finderAction(editor, Finder::next))
+                .on(AppCommand.FIND_PREVIOUS, finderAction(editor, Finder::previous))
+                .on(AppCommand.GO_TO_LINE, valueAction(editor, ValuePane::goToLine))
+                .on(AppCommand.FORMAT, valueAction(editor, ValuePane::prettyPrint))
+                .on(AppCommand.MINIFY, valueAction(editor, ValuePane::minify))
                 .toggle(
                         AppCommand.WRAP,
                         choices.wrapsProperty(),
@@ -41,12 +41,12 @@ final class ValueCommands {
     }
 
     /** Returns a command that runs a find action on the visible text: the value, a comparison, or a merge result. */
-    private static Runnable finding(EditorView editor, Consumer<Finder> action) {
+    private static Runnable finderAction(EditorView editor, Consumer<Finder> action) {
         return () -> editor.shownFinder().ifPresent(action);
     }
 
     /** Wraps an action on the value pane so that it does nothing while a diff or a merge hides that pane. */
-    private static Runnable value(EditorView editor, Consumer<ValuePane> action) {
+    private static Runnable valueAction(EditorView editor, Consumer<ValuePane> action) {
         return () -> editor.shownValue().ifPresent(action);
     }
 }

@@ -438,7 +438,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private List<String> addresses() {
-        return cluster.session().access().places();
+        return cluster.session().access().storageKeys();
     }
 
     /** Focuses the drawer, or closes it if it already has the focus. */
@@ -456,7 +456,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showStatus(ConnectionStatus now) {
-        Nodes.style(split, "stale", now.state() == ConnectionStatus.State.STALE);
+        Nodes.toggleStyleClass(split, "stale", now.state() == ConnectionStatus.State.STALE);
         stale.show(now);
     }
 }

@@ -122,12 +122,12 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
                 showList(false);
             }
             case ComparisonViewModel.State.Ready(Difference difference) -> {
-                changes = difference.changes();
+                changes = difference.changeStartIndexes();
                 list.show(difference);
                 lines.show(list.text());
                 count.setText(texts.get("compare.count", difference.addedCount(), difference.removedCount()));
                 empty.display(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
-                showList(!difference.isNone());
+                showList(!difference.isEmpty());
                 if (!changes.isEmpty()) {
                     list.reveal(changes.getFirst());
                 }

@@ -58,7 +58,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     /** Returns the index of the first row of each run of added and removed lines. */
-    List<Integer> changes() {
+    List<Integer> changeStartIndexes() {
         List<Integer> places = new ArrayList<>();
         boolean wasChanged = false;
         for (int place = 0; place < rows.size(); place++) {
@@ -72,7 +72,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     /** Whether the two values are equal. */
-    public boolean isNone() {
+    public boolean isEmpty() {
         return addedCount == 0 && removedCount == 0;
     }
 
@@ -87,7 +87,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         int added = 0;
         int removed = 0;
         for (ValueLines.Hunk hunk : ValueLines.hunks(old, now)) {
-            same(rows, old, done, hunk.from(), shift, done == 0, false);
+            addUnchanged(rows, old, done, hunk.from(), shift, done == 0, false);
             List<Marks> marks = Marks.of(hunk.before(old), hunk.after(now));
             for (int line = hunk.from(); line < hunk.to(); line++) {
                 int place = line - hunk.from();
@@ -114,7 +114,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
             done = hunk.to();
             shift = hunk.newTo() - hunk.to();
         }
-        same(rows, old, done, old.size(), shift, done == 0, true);
+        addUnchanged(rows, old, done, old.size(), shift, done == 0, true);
         return new Difference(rows, added, removed);
     }
 
@@ -130,7 +130,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         }
     }
 
-    private static void same(
+    private static void addUnchanged(
             List<Row> rows, List<String> old, int from, int to, int shift, boolean isFirst, boolean isLast) {
         int head = isFirst ? from : Math.min(to, from + CONTEXT);
         int end = isLast ? to : Math.max(head, to - CONTEXT);

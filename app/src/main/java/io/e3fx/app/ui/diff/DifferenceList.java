@@ -66,8 +66,8 @@ final class DifferenceList extends ListView<Difference.Row> {
     }
 
     /** Selects the row and scrolls to it, leaving a few rows visible above it. */
-    void reveal(int place) {
-        int shown = Math.min(place, getItems().size() - 1);
+    void reveal(int index) {
+        int shown = Math.min(index, getItems().size() - 1);
         getSelectionModel().clearAndSelect(shown);
         getFocusModel().focus(shown);
         scrollTo(Math.max(0, shown - 3));
@@ -178,14 +178,14 @@ final class DifferenceList extends ListView<Difference.Row> {
         }
 
         private static Label part(String text, String styleClass) {
-            Label part = Nodes.rigid(new Label(text));
+            Label part = Nodes.unshrinkable(new Label(text));
             part.setMnemonicParsing(false);
             part.getStyleClass().add(styleClass);
             return part;
         }
 
         private static Label number() {
-            Label number = Nodes.rigid(new Label());
+            Label number = Nodes.unshrinkable(new Label());
             number.getStyleClass().add("difference-number");
             return number;
         }

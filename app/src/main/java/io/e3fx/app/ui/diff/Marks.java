@@ -79,8 +79,8 @@ record Marks(List<Span> before, List<Span> after) {
         return words;
     }
 
-    private static boolean isWord(String line, int place) {
-        return Character.isLetterOrDigit(line.charAt(place)) || line.charAt(place) == '_';
+    private static boolean isWord(String line, int index) {
+        return Character.isLetterOrDigit(line.charAt(index)) || line.charAt(index) == '_';
     }
 
     private static Span span(List<String> words, Chunk<String> chunk) {

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
  * The saved state of a merge, from which it can be resumed. Immutable.
  *
  * @param text the whole value as merged so far
- * @param places the range of each conflict in the text, in order
+ * @param ranges the range of each conflict in the text, in order
  */
-public record MergeProgress(String text, List<ConflictRange> places) {
+public record MergeProgress(String text, List<ConflictRange> ranges) {
 
     /**
      * The range of a conflict and its resolution.
@@ -22,9 +22,9 @@ public record MergeProgress(String text, List<ConflictRange> places) {
     public record ConflictRange(int from, int to, Optional<Resolution> resolution) {}
 
     public MergeProgress {
-        places = List.copyOf(places);
+        ranges = List.copyOf(ranges);
         int previousEnd = 0;
-        for (ConflictRange place : places) {
+        for (ConflictRange place : ranges) {
             if (place.from() < previousEnd || place.to() < place.from() || place.to() > text.length()) {
                 throw new IllegalArgumentException("not in the text: " + place);
             }
@@ -35,26 +35,26 @@ public record MergeProgress(String text, List<ConflictRange> places) {
     static MergeProgress of(MergeText merge) {
         return new MergeProgress(
                 merge.text(),
-                merge.places().stream()
+                merge.ranges().stream()
                         .map(place -> new ConflictRange(place.from(), place.to(), place.resolution()))
                         .toList());
     }
 
     /**
-     * Parses the output of {@link #conflicts()}.
+     * Parses the output of {@link #encodeRanges()}.
      *
      * @throws IllegalArgumentException if it is malformed
      */
     public static MergeProgress parse(String text, String conflicts) {
-        List<ConflictRange> places = conflicts.isEmpty()
+        List<ConflictRange> ranges = conflicts.isEmpty()
                 ? List.of()
                 : Arrays.stream(conflicts.split(" ", -1))
-                        .map(MergeProgress::place)
+                        .map(MergeProgress::parseRange)
                         .toList();
-        return new MergeProgress(text, places);
+        return new MergeProgress(text, ranges);
     }
 
-    private static ConflictRange place(String written) {
+    private static ConflictRange parseRange(String written) {
         String[] parts = written.split("-", -1);
         if (parts.length < 2 || parts.length > 3) {
             throw new IllegalArgumentException("not a conflict: " + written);
@@ -66,8 +66,8 @@ public record MergeProgress(String text, List<ConflictRange> places) {
     }
 
     /** Serializes the start, end and resolution of each conflict as one line. */
-    public String conflicts() {
-        return places.stream()
+    public String encodeRanges() {
+        return ranges.stream()
                 .map(place -> place.from()
                         + "-"
                         + place.to()

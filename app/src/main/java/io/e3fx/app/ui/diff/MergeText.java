@@ -11,9 +11,9 @@ import java.util.OptionalInt;
  * replaces only that conflict's range. Immutable.
  *
  * @param text the whole value
- * @param places one for each conflict, in order
+ * @param ranges one for each conflict, in order
  */
-public record MergeText(String text, List<ConflictRange> places) {
+public record MergeText(String text, List<ConflictRange> ranges) {
 
     /**
      * The character range of a conflict in the text.
@@ -46,13 +46,13 @@ public record MergeText(String text, List<ConflictRange> places) {
     }
 
     public MergeText {
-        places = List.copyOf(places);
+        ranges = List.copyOf(ranges);
     }
 
     /** Returns the initial text, in which every conflict is unresolved and contains the base's lines. */
     public static MergeText of(Merge merge) {
         StringBuilder text = new StringBuilder();
-        List<ConflictRange> places = new ArrayList<>();
+        List<ConflictRange> ranges = new ArrayList<>();
         for (Merge.Part part : merge.parts()) {
             switch (part) {
                 case Merge.Part.Settled settled -> {
@@ -63,11 +63,11 @@ public record MergeText(String text, List<ConflictRange> places) {
                     endLine(text, conflict.base());
                     int from = text.length();
                     text.append(conflict.base());
-                    places.add(new ConflictRange(conflict, from, text.length(), Optional.empty()));
+                    ranges.add(new ConflictRange(conflict, from, text.length(), Optional.empty()));
                 }
             }
         }
-        return new MergeText(text.toString(), places);
+        return new MergeText(text.toString(), ranges);
     }
 
     /** Terminates the last line if more text follows it. */
@@ -77,16 +77,16 @@ public record MergeText(String text, List<ConflictRange> places) {
         }
     }
 
-    public int openCount() {
+    public int unresolvedCount() {
         return (int)
-                places.stream().filter(place -> place.resolution().isEmpty()).count();
+                ranges.stream().filter(place -> place.resolution().isEmpty()).count();
     }
 
     /** Returns the next unresolved conflict after the given one, wrapping around. */
-    public OptionalInt nextOpen(int after) {
-        for (int step = 1; step <= places.size(); step++) {
-            int place = Math.floorMod(after + step, places.size());
-            if (places.get(place).resolution().isEmpty()) {
+    public OptionalInt nextUnresolved(int after) {
+        for (int step = 1; step <= ranges.size(); step++) {
+            int place = Math.floorMod(after + step, ranges.size());
+            if (ranges.get(place).resolution().isEmpty()) {
                 return OptionalInt.of(place);
             }
         }
@@ -94,8 +94,8 @@ public record MergeText(String text, List<ConflictRange> places) {
     }
 
     /** Resolves a conflict. {@code BY_HAND} accepts its current lines. */
-    public MergeText choose(int number, Resolution resolution) {
-        ConflictRange place = places.get(number);
+    public MergeText resolve(int number, Resolution resolution) {
+        ConflictRange place = ranges.get(number);
         String lines = switch (resolution) {
             case MINE -> place.conflict().mine();
             case THEIRS -> place.conflict().theirs();
@@ -104,8 +104,8 @@ public record MergeText(String text, List<ConflictRange> places) {
         };
         String before = text.substring(0, place.from());
         String after = text.substring(place.to());
-        String fitted = fitted(before, lines, after);
-        List<ConflictRange> next = new ArrayList<>(places);
+        String fitted = withLineBreaks(before, lines, after);
+        List<ConflictRange> next = new ArrayList<>(ranges);
         next.set(
                 number,
                 new ConflictRange(
@@ -118,11 +118,11 @@ public record MergeText(String text, List<ConflictRange> places) {
     }
 
     /** Resolves all remaining conflicts the same way. */
-    public MergeText chooseOpen(Resolution resolution) {
+    public MergeText resolveRemaining(Resolution resolution) {
         MergeText next = this;
-        for (int number = 0; number < places.size(); number++) {
-            if (places.get(number).resolution().isEmpty()) {
-                next = next.choose(number, resolution);
+        for (int number = 0; number < ranges.size(); number++) {
+            if (ranges.get(number).resolution().isEmpty()) {
+                next = next.resolve(number, resolution);
             }
         }
         return next;
@@ -135,7 +135,7 @@ public record MergeText(String text, List<ConflictRange> places) {
     }
 
     /** Adds line breaks as needed to separate {@code lines} from the surrounding text. */
-    private static String fitted(String before, String lines, String after) {
+    private static String withLineBreaks(String before, String lines, String after) {
         StringBuilder fitted = new StringBuilder();
         if (!lines.isEmpty() && !before.isEmpty() && !before.endsWith("\n")) {
             fitted.append('\n');
@@ -152,19 +152,19 @@ public record MergeText(String text, List<ConflictRange> places) {
      * as a manual edit, so that it is not lost.
      */
     MergeText resumed(MergeProgress saved) {
-        if (saved.places().size() != places.size()) {
-            return typed(saved.text());
+        if (saved.ranges().size() != ranges.size()) {
+            return withEditedText(saved.text());
         }
         List<ConflictRange> next = new ArrayList<>();
-        for (int number = 0; number < places.size(); number++) {
-            MergeProgress.ConflictRange place = saved.places().get(number);
-            next.add(new ConflictRange(places.get(number).conflict(), place.from(), place.to(), place.resolution()));
+        for (int number = 0; number < ranges.size(); number++) {
+            MergeProgress.ConflictRange place = saved.ranges().get(number);
+            next.add(new ConflictRange(ranges.get(number).conflict(), place.from(), place.to(), place.resolution()));
         }
         return new MergeText(saved.text(), next);
     }
 
     /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */
-    public MergeText typed(String now) {
+    public MergeText withEditedText(String now) {
         if (now.equals(text)) {
             return this;
         }
@@ -173,7 +173,7 @@ public record MergeText(String text, List<ConflictRange> places) {
         int shift = now.length() - text.length();
         List<ConflictRange> next = new ArrayList<>();
         int previousEnd = 0;
-        for (ConflictRange place : places) {
+        for (ConflictRange place : ranges) {
             ConflictRange moved = afterTyping(place, edit.at(), end, shift).notBefore(previousEnd);
             next.add(moved);
             previousEnd = moved.to();

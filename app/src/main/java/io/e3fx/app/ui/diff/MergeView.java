@@ -44,8 +44,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private static final double MIN_HEIGHT = 140;
 
     private final Texts texts;
-    private final Consumer<String> use;
-    private final Label count = Nodes.rigid(Nodes.label("", "comparison-title"));
+    private final Consumer<String> onAccept;
+    private final Label count = Nodes.unshrinkable(Nodes.label("", "comparison-title"));
     private final Button previous;
     private final Button next;
     private final Button allMine;
@@ -65,7 +65,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<MergeViewModel> model = Optional.empty();
     private Subscriptions shown = new Subscriptions();
-    private Optional<MergeText.ConflictRange> place = Optional.empty();
+    private Optional<MergeText.ConflictRange> shownConflict = Optional.empty();
     private Spans conflicts = Spans.none();
     private int currentConflict = -1;
     private boolean isFinding;
@@ -75,12 +75,12 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     /**
      * Creates an empty view.
      *
-     * @param use receives the merged text
+     * @param onAccept receives the merged text
      * @param cancel abandons the merge
      */
-    public MergeView(Background background, Texts texts, Consumer<String> use, Runnable cancel) {
+    public MergeView(Background background, Texts texts, Consumer<String> onAccept, Runnable cancel) {
         this.texts = texts;
-        this.use = use;
+        this.onAccept = onAccept;
         getStyleClass().addAll("comparison", "merge");
         mine = new DifferenceList(texts.get("merge.mine"), texts, DifferenceList.Numbers.HIDDEN);
         theirs = new DifferenceList(texts.get("merge.theirs"), texts, DifferenceList.Numbers.HIDDEN);
@@ -91,8 +91,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         Controls ui = new Controls(texts, "merge");
         previous = ui.iconButton("previous", Icon.CHEVRON_UP, () -> model.ifPresent(merge -> merge.go(-1)));
         next = ui.iconButton("next", Icon.CHEVRON_DOWN, () -> model.ifPresent(merge -> merge.go(1)));
-        allMine = ui.button("allMine", () -> model.ifPresent(merge -> merge.chooseOpen(Resolution.MINE)));
-        allTheirs = ui.button("allTheirs", () -> model.ifPresent(merge -> merge.chooseOpen(Resolution.THEIRS)));
+        allMine = ui.button("allMine", () -> model.ifPresent(merge -> merge.resolveRemaining(Resolution.MINE)));
+        allTheirs = ui.button("allTheirs", () -> model.ifPresent(merge -> merge.resolveRemaining(Resolution.THEIRS)));
         Button cancelMerge = ui.button("cancel", cancel);
         cancelMerge.setId("cancel-merge");
         useMerged = ui.button("use", this::useResult, Styles.ACCENT);
@@ -120,7 +120,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         }
         shown.close();
         shown = new Subscriptions();
-        place = Optional.empty();
+        shownConflict = Optional.empty();
         isFresh = true;
         model = Optional.of(merge);
         shown.add(merge.stateProperty().subscribe(state -> show(state)));
@@ -141,12 +141,12 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     /** Highlights the search matches in the result, or the conflicts if there are no matches. */
-    public void find(Spans places, int current) {
+    public void highlightMatches(Spans places, int current) {
         isFinding = places.count() > 0;
         if (isFinding) {
-            resultView.find(places, current);
+            resultView.highlightMatches(places, current);
         } else {
-            resultView.find(conflicts, currentConflict);
+            resultView.highlightMatches(conflicts, currentConflict);
         }
     }
 
@@ -189,7 +189,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             ToggleButton button = new ToggleButton(texts.get("merge.resolution." + resolution));
             button.setId("resolution-" + resolution);
             button.getStyleClass().add(Styles.SMALL);
-            button.setOnAction(_ -> model.ifPresent(merge -> merge.choose(resolution)));
+            button.setOnAction(_ -> model.ifPresent(merge -> merge.resolve(resolution)));
             resolutionButtons.put(resolution, button);
             choices.getChildren().add(button);
         }
@@ -210,14 +210,14 @@ public final class MergeView extends BorderPane implements AutoCloseable {
 
     private void show(MergeViewModel.State.Ready ready) {
         MergeText text = ready.text();
-        boolean hasConflicts = !text.places().isEmpty();
+        boolean hasConflicts = !text.ranges().isEmpty();
         count.setText(
                 hasConflicts
                         ? texts.get(
                                 "merge.count",
                                 ready.current() + 1,
-                                text.places().size(),
-                                text.openCount())
+                                text.ranges().size(),
+                                text.unresolvedCount())
                         : texts.get("merge.noConflict"));
         List<Node> wanted = hasConflicts ? List.of(conflict, resultSide) : List.of(resultSide);
         if (!parts.getItems().equals(wanted)) {
@@ -227,9 +227,9 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         setCenter(parts);
         setUsable(hasConflicts, ready.isResolved());
         showResult(text.text());
-        mark(text.places(), ready.current());
+        mark(text.ranges(), ready.current());
         if (hasConflicts) {
-            show(text.places().get(ready.current()));
+            show(text.ranges().get(ready.current()));
         }
     }
 
@@ -247,7 +247,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         conflicts = marks.build();
         currentConflict = currentMark;
         if (!isFinding) {
-            resultView.find(conflicts, currentConflict);
+            resultView.highlightMatches(conflicts, currentConflict);
         }
     }
 
@@ -261,10 +261,11 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private void show(MergeText.ConflictRange now) {
-        boolean isOther = place.map(MergeText.ConflictRange::conflict)
+        boolean isOther = shownConflict
+                .map(MergeText.ConflictRange::conflict)
                 .filter(now.conflict()::equals)
                 .isEmpty();
-        place = Optional.of(now);
+        shownConflict = Optional.of(now);
         if (isOther) {
             result.select(now.from(), now.from());
             Merge.Part.Conflict both = now.conflict();
@@ -297,7 +298,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
                 .filter(MergeViewModel.State.Ready.class::isInstance)
                 .map(MergeViewModel.State.Ready.class::cast)
                 .filter(MergeViewModel.State.Ready::isResolved)
-                .ifPresent(ready -> use.accept(ready.text().text()));
+                .ifPresent(ready -> onAccept.accept(ready.text().text()));
     }
 
     private void pressed(KeyEvent press) {

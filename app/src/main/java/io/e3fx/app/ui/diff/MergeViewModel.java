@@ -24,7 +24,7 @@ public final class MergeViewModel implements AutoCloseable {
         record Ready(MergeText text, int current) implements State {
             /** Whether all conflicts are resolved. */
             public boolean isResolved() {
-                return text.openCount() == 0;
+                return text.unresolvedCount() == 0;
             }
         }
     }
@@ -47,8 +47,8 @@ public final class MergeViewModel implements AutoCloseable {
     private void begin(MergeText fresh, Optional<MergeProgress> saved) {
         initial = Optional.of(fresh);
         MergeText merged = saved.map(fresh::resumed).orElse(fresh);
-        int first = merged.places().isEmpty() ? -1 : 0;
-        state.set(new State.Ready(merged, merged.nextOpen(-1).orElse(first)));
+        int first = merged.ranges().isEmpty() ? -1 : 0;
+        state.set(new State.Ready(merged, merged.nextUnresolved(-1).orElse(first)));
     }
 
     /** The progress to save; absent until the user changes something. */
@@ -64,27 +64,27 @@ public final class MergeViewModel implements AutoCloseable {
     }
 
     /** Resolves the current conflict and moves to the next unresolved one. */
-    public void choose(Resolution resolution) {
+    public void resolve(Resolution resolution) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
-            MergeText next = ready.text().choose(ready.current(), resolution);
-            state.set(new State.Ready(next, next.nextOpen(ready.current()).orElse(ready.current())));
+            MergeText next = ready.text().resolve(ready.current(), resolution);
+            state.set(new State.Ready(next, next.nextUnresolved(ready.current()).orElse(ready.current())));
         }
     }
 
     /** Resolves all remaining conflicts the same way. */
-    public void chooseOpen(Resolution resolution) {
-        change(text -> text.chooseOpen(resolution));
+    public void resolveRemaining(Resolution resolution) {
+        change(text -> text.resolveRemaining(resolution));
     }
 
     /** Replaces the result with manually edited text. */
     public void type(String text) {
-        change(now -> now.typed(text));
+        change(now -> now.withEditedText(text));
     }
 
     /** Moves by {@code distance} conflicts, wrapping around. */
     public void go(int distance) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
-            int count = ready.text().places().size();
+            int count = ready.text().ranges().size();
             state.set(new State.Ready(ready.text(), Math.floorMod(ready.current() + distance, count)));
         }
     }

@@ -46,7 +46,7 @@ final class RowView extends Pane {
     }
 
     /** Returns the number of text runs that must be laid out to show this content. */
-    int work(RowContent next) {
+    int layoutCost(RowContent next) {
         return content.filter(next::equals).isPresent() ? 0 : next.runs().size();
     }
 
@@ -97,7 +97,7 @@ final class RowView extends Pane {
     }
 
     /** Highlights a search match. */
-    void find(int from, int to, boolean isCurrent, FontMetrics metrics) {
+    void highlightMatch(int from, int to, boolean isCurrent, FontMetrics metrics) {
         mark(isCurrent ? current : found, from, to, metrics);
     }
 

@@ -133,12 +133,12 @@ final class Rows {
             int from = 0;
             for (int feed = text.indexOf('\n'); feed >= 0; feed = text.indexOf('\n', from)) {
                 add(from, line);
-                pieces(from, feed, line);
+                wrapLine(from, feed, line);
                 from = feed + 1;
                 line++;
             }
             add(from, line);
-            pieces(from, text.length(), line);
+            wrapLine(from, text.length(), line);
             return new Rows(text, columns, starts, lines, count, widest);
         }
 
@@ -146,7 +146,7 @@ final class Rows {
          * Splits a line into rows. A row ends after its last whitespace if that is in the row's second half, and
          * otherwise at the last column.
          */
-        private void pieces(int from, int to, int line) {
+        private void wrapLine(int from, int to, int line) {
             int column = 0;
             int blank = -1;
             int blankColumn = 0;
@@ -154,7 +154,7 @@ final class Rows {
             while (at < to) {
                 int codePoint = text.codePointAt(at);
                 int width = Columns.of(codePoint, column);
-                if (column + width > columns && !isEndOfPair(at, to)) {
+                if (column + width > columns && !isCrOfCrLf(at, to)) {
                     widest = Math.max(widest, column);
                     boolean isNear = blank > 0 && blankColumn > columns / 2;
                     at = isNear ? blank : at;
@@ -174,7 +174,7 @@ final class Rows {
         }
 
         /** Whether this is the CR of a CRLF, which has no width. */
-        private boolean isEndOfPair(int at, int to) {
+        private boolean isCrOfCrLf(int at, int to) {
             return at + 1 == to && to < text.length() && text.charAt(at) == '\r';
         }
 

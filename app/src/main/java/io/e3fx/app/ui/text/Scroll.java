@@ -29,7 +29,7 @@ record Scroll(double top, double height, double rowHeight, int rowCount) {
     }
 
     /** The number of rows that fit completely. */
-    int page() {
+    int pageRows() {
         return Math.max(1, (int) (height / rowHeight));
     }
 

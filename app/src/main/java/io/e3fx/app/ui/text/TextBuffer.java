@@ -47,7 +47,7 @@ public final class TextBuffer {
          * Maps the selection onto a reformatted copy of the text. Returns empty if the two texts differ in anything but
          * whitespace before the end of the selection.
          */
-        public Optional<State> in(String other) {
+        public Optional<State> mappedTo(String other) {
             return offsetIn(other, anchor)
                     .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
         }
@@ -103,8 +103,8 @@ public final class TextBuffer {
     }
 
     /** Replaces a range as one undoable edit. */
-    public void replace(int from, int to, String by) {
-        replace(from, to, by, UndoHistory.Kind.OTHER);
+    public void replace(int from, int to, String replacement) {
+        replace(from, to, replacement, UndoHistory.Kind.OTHER);
     }
 
     /** Replaces the text as one undoable edit, leaving the common prefix and suffix untouched. */
@@ -149,8 +149,8 @@ public final class TextBuffer {
         return feed > 0 && text().charAt(feed - 1) == '\r' ? "\r\n" : "\n";
     }
 
-    private void replace(int from, int to, String by, UndoHistory.Kind kind) {
-        Edit edit = new Edit(from, text().substring(from, to), by);
+    private void replace(int from, int to, String replacement, UndoHistory.Kind kind) {
+        Edit edit = new Edit(from, text().substring(from, to), replacement);
         if (edit.size() > 0) {
             history.add(edit, kind);
             apply(edit);

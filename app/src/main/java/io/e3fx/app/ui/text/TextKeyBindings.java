@@ -16,7 +16,7 @@ final class TextKeyBindings {
     private final TextBuffer buffer;
 
     /** The column that vertical movement aims for, or -1 for the cursor's current column. */
-    private int goal = -1;
+    private int goalColumn = -1;
 
     TextKeyBindings(TextView view, TextBuffer buffer) {
         this.view = view;
@@ -26,11 +26,11 @@ final class TextKeyBindings {
     }
 
     private void pressed(KeyEvent press) {
-        int previousGoal = goal;
-        goal = -1;
-        boolean isHandled = moves(press, previousGoal)
-                || commands(press)
-                || ((startsEditing(press) ? view.requestEditing() : view.isEditable()) && edits(press));
+        int previousGoalColumn = goalColumn;
+        goalColumn = -1;
+        boolean isHandled = handleNavigation(press, previousGoalColumn)
+                || handleShortcut(press)
+                || ((startsEditing(press) ? view.requestEditing() : view.isEditable()) && handleEdit(press));
         if (isHandled) {
             press.consume();
         }
@@ -47,7 +47,7 @@ final class TextKeyBindings {
         };
     }
 
-    private boolean moves(KeyEvent press, int previousGoal) {
+    private boolean handleNavigation(KeyEvent press, int previousGoalColumn) {
         KeyCode code = press.getCode();
         boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
         boolean toEnd = IS_MAC ? press.isMetaDown() : press.isControlDown();
@@ -57,10 +57,10 @@ final class TextKeyBindings {
         return switch (code) {
             case LEFT, KP_LEFT -> left(press, byWord, IS_MAC && toEnd);
             case RIGHT, KP_RIGHT -> right(press, byWord, IS_MAC && toEnd);
-            case UP, KP_UP -> up(press, toEnd, previousGoal);
-            case DOWN, KP_DOWN -> down(press, toEnd, previousGoal);
-            case PAGE_UP -> vertically(press, -view.pageRows(), previousGoal);
-            case PAGE_DOWN -> vertically(press, view.pageRows(), previousGoal);
+            case UP, KP_UP -> up(press, toEnd, previousGoalColumn);
+            case DOWN, KP_DOWN -> down(press, toEnd, previousGoalColumn);
+            case PAGE_UP -> vertically(press, -view.pageRows(), previousGoalColumn);
+            case PAGE_DOWN -> vertically(press, view.pageRows(), previousGoalColumn);
             case HOME -> move(press, toEnd ? _ -> 0 : this::rowStart);
             case END -> move(press, toEnd ? _ -> buffer.text().length() : this::rowEnd);
             default -> false;
@@ -91,9 +91,9 @@ final class TextKeyBindings {
         return move(press, offset -> leaves ? now.to() : CursorMovement.next(buffer.text(), offset));
     }
 
-    private boolean up(KeyEvent press, boolean toEnd, int previousGoal) {
+    private boolean up(KeyEvent press, boolean toEnd, int previousGoalColumn) {
         if (!toEnd) {
-            return vertically(press, -1, previousGoal);
+            return vertically(press, -1, previousGoalColumn);
         }
         if (IS_MAC) {
             return move(press, _ -> 0);
@@ -102,9 +102,9 @@ final class TextKeyBindings {
         return true;
     }
 
-    private boolean down(KeyEvent press, boolean toEnd, int previousGoal) {
+    private boolean down(KeyEvent press, boolean toEnd, int previousGoalColumn) {
         if (!toEnd) {
-            return vertically(press, 1, previousGoal);
+            return vertically(press, 1, previousGoalColumn);
         }
         if (IS_MAC) {
             return move(press, _ -> buffer.text().length());
@@ -113,16 +113,16 @@ final class TextKeyBindings {
         return true;
     }
 
-    private boolean vertically(KeyEvent press, int rowCount, int previousGoal) {
+    private boolean vertically(KeyEvent press, int rowCount, int previousGoalColumn) {
         Rows rows = view.currentRows();
         String text = buffer.text();
         int offset = buffer.stateProperty().get().caret();
         int row = rows.rowAt(offset);
-        int column = previousGoal >= 0 ? previousGoal : Columns.between(text, rows.start(row), offset);
+        int column = previousGoalColumn >= 0 ? previousGoalColumn : Columns.between(text, rows.start(row), offset);
         int next = Math.clamp(row + rowCount, 0, rows.count() - 1);
         int target = next == row ? (rowCount < 0 ? 0 : text.length()) : offset(rows, next, column);
         move(press, _ -> target);
-        goal = column;
+        goalColumn = column;
         return true;
     }
 
@@ -151,7 +151,7 @@ final class TextKeyBindings {
         return rows.continues(row) ? CursorMovement.previous(buffer.text(), end) : end;
     }
 
-    private boolean commands(KeyEvent press) {
+    private boolean handleShortcut(KeyEvent press) {
         boolean isInsert = press.getCode() == KeyCode.INSERT && press.isShortcutDown();
         if (isInsert || press.getCode() == KeyCode.COPY) {
             return copy();
@@ -169,7 +169,7 @@ final class TextKeyBindings {
         };
     }
 
-    private boolean edits(KeyEvent press) {
+    private boolean handleEdit(KeyEvent press) {
         String text = buffer.text();
         int offset = buffer.stateProperty().get().caret();
         boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
@@ -203,13 +203,13 @@ final class TextKeyBindings {
                 paste();
             }
             default -> {
-                return press.isShortcutDown() && !press.isAltDown() && editCommands(press);
+                return press.isShortcutDown() && !press.isAltDown() && handleEditShortcut(press);
             }
         }
         return true;
     }
 
-    private boolean editCommands(KeyEvent press) {
+    private boolean handleEditShortcut(KeyEvent press) {
         switch (press.getCode()) {
             case X -> cut();
             case V -> paste();
@@ -267,7 +267,7 @@ final class TextKeyBindings {
 
     private void typed(KeyEvent typed) {
         if (Shortcuts.isText(typed) && view.requestEditing()) {
-            goal = -1;
+            goalColumn = -1;
             buffer.type(typed.getCharacter());
             typed.consume();
         }

@@ -25,11 +25,11 @@ final class TextPage extends Pane {
      * The visible part of the text and its geometry.
      *
      * @param gutterWidth the width of the line number column
-     * @param scrolled the horizontal scroll offset in pixels
+     * @param scrollX the horizontal scroll offset in pixels
      * @param textWidth the width available for the text
      */
     record Viewport(
-            Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrolled, double textWidth) {}
+            Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrollX, double textWidth) {}
 
     /** The x coordinate at which the text starts. */
     static double textX(double gutterWidth) {
@@ -78,7 +78,7 @@ final class TextPage extends Pane {
         colours = parts;
     }
 
-    void find(Spans parts, int current) {
+    void highlightMatches(Spans parts, int current) {
         found = parts;
         currentFound = current;
     }
@@ -115,19 +115,19 @@ final class TextPage extends Pane {
     /** Renders the visible rows. */
     void show(Viewport viewport, TextBuffer.State state, Focus focus) {
         FontMetrics metrics = viewport.metrics();
-        fill(Math.min(viewport.scroll().page() + 3, viewport.rows().count()));
+        growPool(Math.min(viewport.scroll().pageRows() + 3, viewport.rows().count()));
         pool.forEach(view -> view.setVisible(false));
-        int firstColumn = (int) (viewport.scrolled() / metrics.charWidth());
+        int firstColumn = (int) (viewport.scrollX() / metrics.charWidth());
         int columnCount = (int) (viewport.textWidth() / metrics.charWidth()) + 2;
         double numbersEnd = viewport.gutterWidth() - PAD;
-        double textX = textX(viewport.gutterWidth()) - viewport.scrolled();
+        double textX = textX(viewport.gutterWidth()) - viewport.scrollX();
         int work = 0;
         for (int row = viewport.scroll().firstRow(); row <= viewport.scroll().lastRow(); row++) {
             RowView view = row(row);
             RowContent content = RowContent.of(viewport.rows(), row, colours, styleClasses, firstColumn, columnCount);
             view.setVisible(true);
             view.resizeRelocate(0, viewport.scroll().y(row), getWidth(), metrics.rowHeight());
-            int more = view.work(content);
+            int more = view.layoutCost(content);
             boolean isOverBudget = work > 0 && work + more > MAX_RUNS_PER_FRAME;
             work += isOverBudget ? 0 : more;
             view.show(isOverBudget ? view.fallback(content) : content, metrics, numbersEnd, textX);
@@ -142,7 +142,7 @@ final class TextPage extends Pane {
     }
 
     /** Grows the pool of row views to at least this size. */
-    private void fill(int needed) {
+    private void growPool(int needed) {
         while (pool.size() < needed) {
             RowView view = new RowView();
             pool.add(view);
@@ -155,7 +155,7 @@ final class TextPage extends Pane {
         for (int number = found.firstEndingAfter(viewport.rows().start(row));
                 number < found.count() && found.from(number) < end;
                 number++) {
-            view.find(found.from(number), found.to(number), number == currentFound, viewport.metrics());
+            view.highlightMatch(found.from(number), found.to(number), number == currentFound, viewport.metrics());
         }
     }
 

@@ -33,11 +33,11 @@ public final class TextView extends Region implements UndoableText {
     private final BooleanProperty wraps = new SimpleBooleanProperty(this, "wraps", true);
     private final BooleanProperty editable = new SimpleBooleanProperty(this, "editable", false);
     private final TextAccess access;
-    private final Subscription following;
+    private final Subscription subscription;
     private Rows rows = Rows.of("", Rows.MAX_COLUMNS);
     private FontMetrics metrics = new FontMetrics(8, 16, 20);
     private Scroll scroll = new Scroll(0, 0, 20, 1);
-    private boolean isCaretWanted;
+    private boolean shouldScrollToCaret;
     private Runnable onTyping = () -> {};
 
     /**
@@ -64,7 +64,7 @@ public final class TextView extends Region implements UndoableText {
         vertical.setFocusTraversable(false);
         horizontal.setFocusTraversable(false);
         getChildren().addAll(probe, gutter, page, vertical, horizontal);
-        following = buffer.stateProperty().subscribe((_, _) -> changed());
+        subscription = buffer.stateProperty().subscribe((_, _) -> changed());
         buffer.onEdit(page::follow);
         wraps.subscribe((_, _) -> requestLayout());
         editable.subscribe((_, _) -> requestLayout());
@@ -127,8 +127,8 @@ public final class TextView extends Region implements UndoableText {
      *
      * @param current the index of the current match, or -1 for none
      */
-    public void find(Spans parts, int current) {
-        page.find(parts, current);
+    public void highlightMatches(Spans parts, int current) {
+        page.highlightMatches(parts, current);
         requestLayout();
     }
 
@@ -149,7 +149,7 @@ public final class TextView extends Region implements UndoableText {
 
     /** Unsubscribes from the buffer and stops the timers. */
     public void close() {
-        following.unsubscribe();
+        subscription.unsubscribe();
         page.stop();
     }
 
@@ -161,7 +161,7 @@ public final class TextView extends Region implements UndoableText {
     }
 
     int pageRows() {
-        return scroll.page();
+        return scroll.pageRows();
     }
 
     void scrollRows(int count) {
@@ -231,7 +231,7 @@ public final class TextView extends Region implements UndoableText {
         double height = Math.max(0, getHeight() - (isWide ? barHeight : 0));
         scroll = new Scroll(scroll.top(), height, metrics.rowHeight(), rows.count());
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
-        if (isCaretWanted && height >= 2 * metrics.rowHeight()) {
+        if (shouldScrollToCaret && height >= 2 * metrics.rowHeight()) {
             showCaret(textWidth);
         }
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
@@ -295,7 +295,7 @@ public final class TextView extends Region implements UndoableText {
 
     /** Scrolls to the cursor. */
     private void showCaret(double textWidth) {
-        isCaretWanted = false;
+        shouldScrollToCaret = false;
         int offset = buffer.stateProperty().get().caret();
         int row = rows.rowAt(offset);
         scroll = scroll.showing(row);
@@ -309,7 +309,7 @@ public final class TextView extends Region implements UndoableText {
     }
 
     private void changed() {
-        isCaretWanted = true;
+        shouldScrollToCaret = true;
         access.changed();
         requestLayout();
     }

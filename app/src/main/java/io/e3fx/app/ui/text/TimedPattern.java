@@ -57,7 +57,7 @@ public final class TimedPattern {
     }
 
     /** Applies the function to a matcher for the text; absent if matching was aborted. */
-    public <T> Optional<T> on(String text, Function<? super Matcher, T> work) {
+    public <T> Optional<T> withMatcher(String text, Function<? super Matcher, T> work) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
             return Optional.of(work.apply(pattern.matcher(new DeadlineText(text, end))));

@@ -24,22 +24,22 @@ final class FindBar extends VBox implements AutoCloseable {
 
     private final FindViewModel model;
     private final Controls ui;
-    private final Runnable back;
+    private final Runnable returnFocus;
     private final TextField query = new TextField();
     private final TextField replacement = new TextField();
-    private final Label count = Nodes.rigid(Nodes.label("", "find-count"));
-    private final HBox second;
+    private final Label count = Nodes.unshrinkable(Nodes.label("", "find-count"));
+    private final HBox replaceRow;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates a hidden bar.
      *
-     * @param back returns the focus to the text
+     * @param returnFocus returns the focus to the text
      */
-    FindBar(FindViewModel model, Texts texts, Runnable back) {
+    FindBar(FindViewModel model, Texts texts, Runnable returnFocus) {
         this.model = model;
         ui = new Controls(texts, "find");
-        this.back = back;
+        this.returnFocus = returnFocus;
         getStyleClass().add("find-bar");
         field(query, "query");
         field(replacement, "replacement");
@@ -49,16 +49,16 @@ final class FindBar extends VBox implements AutoCloseable {
                 "find-row",
                 query,
                 toggle("case", model.matchesCaseProperty()),
-                toggle("expression", model.expressionProperty()),
+                toggle("expression", model.regexProperty()),
                 count,
                 ui.iconButton("previous", Icon.CHEVRON_UP, model::previous),
                 ui.iconButton("next", Icon.CHEVRON_DOWN, model::next),
                 ui.iconButton("close", Icon.CLOSE, this::dismiss));
         Button one = ui.button("replace", model::replace);
         Button all = ui.id("replace-all", ui.button("replaceAll", model::replaceAll));
-        second = Nodes.row("find-row", replacement, one, all);
+        replaceRow = Nodes.row("find-row", replacement, one, all);
 
-        getChildren().addAll(first, second);
+        getChildren().addAll(first, replaceRow);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         query.setOnAction(_ -> model.next());
         replacement.setOnAction(_ -> model.replace());
@@ -72,7 +72,7 @@ final class FindBar extends VBox implements AutoCloseable {
      * @param withReplacement whether to show the replacement row
      */
     void prompt(boolean withReplacement) {
-        Nodes.show(second, withReplacement);
+        Nodes.show(replaceRow, withReplacement);
         Nodes.show(this, true);
         model.open();
         query.requestFocus();
@@ -82,7 +82,7 @@ final class FindBar extends VBox implements AutoCloseable {
     /** Hides the replacement row if the text is read-only. */
     void setEditable(boolean isEditable) {
         if (!isEditable) {
-            Nodes.show(second, false);
+            Nodes.show(replaceRow, false);
         }
     }
 
@@ -95,7 +95,7 @@ final class FindBar extends VBox implements AutoCloseable {
     void dismiss() {
         Nodes.show(this, false);
         model.end();
-        back.run();
+        returnFocus.run();
     }
 
     private void pressed(KeyEvent press) {
@@ -110,8 +110,8 @@ final class FindBar extends VBox implements AutoCloseable {
 
     private void showFindings(Findings now) {
         boolean isFailed = now.failure().isPresent();
-        Nodes.style(count, "field-problem", isFailed);
-        String text = now.failure().map(this::errorText).orElseGet(() -> counted(now));
+        Nodes.toggleStyleClass(count, "field-problem", isFailed);
+        String text = now.failure().map(this::errorText).orElseGet(() -> countText(now));
         count.setText(text);
         count.setTooltip(
                 now.failure().orElse(null) instanceof TextSearch.Result.InvalidPattern invalid
@@ -123,7 +123,7 @@ final class FindBar extends VBox implements AutoCloseable {
         return ui.text(result instanceof TextSearch.Result.InvalidPattern ? "wrong" : "tooMuch");
     }
 
-    private String counted(Findings now) {
+    private String countText(Findings now) {
         if (model.queryProperty().get().isEmpty()) {
             return "";
         }

@@ -49,11 +49,11 @@ final class FindViewModel implements AutoCloseable {
     private final StringProperty query = new SimpleStringProperty("");
     private final StringProperty replacement = new SimpleStringProperty("");
     private final BooleanProperty matchesCase = new SimpleBooleanProperty();
-    private final BooleanProperty isExpression = new SimpleBooleanProperty();
+    private final BooleanProperty isRegex = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<Findings> findings = new ReadOnlyObjectWrapper<>(Findings.NONE);
-    private final Subscription following;
+    private final Subscription subscription;
     private String searched = "";
-    private Step wanted = Step.NONE;
+    private Step pendingStep = Step.NONE;
     private int origin;
     private boolean isOpen;
 
@@ -63,8 +63,8 @@ final class FindViewModel implements AutoCloseable {
         replacing = new Latest(context.background());
         query.subscribe((_, _) -> queryChanged());
         matchesCase.subscribe((_, _) -> queryChanged());
-        isExpression.subscribe((_, _) -> queryChanged());
-        following = buffer.stateProperty().subscribe((before, now) -> changed(before, now));
+        isRegex.subscribe((_, _) -> queryChanged());
+        subscription = buffer.stateProperty().subscribe((before, now) -> changed(before, now));
     }
 
     StringProperty queryProperty() {
@@ -80,8 +80,8 @@ final class FindViewModel implements AutoCloseable {
     }
 
     /** Whether the query is a regular expression. */
-    BooleanProperty expressionProperty() {
-        return isExpression;
+    BooleanProperty regexProperty() {
+        return isRegex;
     }
 
     ReadOnlyObjectProperty<Findings> findingsProperty() {
@@ -157,14 +157,14 @@ final class FindViewModel implements AutoCloseable {
     @Override
     public void close() {
         end();
-        following.unsubscribe();
+        subscription.unsubscribe();
     }
 
     private TextSearch search() {
         return new TextSearch(
                 query.get(),
                 matchesCase.get() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
-                isExpression.get() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS);
+                isRegex.get() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS);
     }
 
     private void queryChanged() {
@@ -180,7 +180,7 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void search(Step step, Duration delay) {
-        wanted = step;
+        pendingStep = step;
         String text = buffer.text();
         TextSearch search = search();
         Findings now = findings.get();
@@ -195,7 +195,7 @@ final class FindViewModel implements AutoCloseable {
         switch (result) {
             case Result.Found found -> {
                 findings.set(new Findings(found.matches(), -1, found.isTruncated(), Optional.empty(), false));
-                selectMatch(wanted);
+                selectMatch(pendingStep);
             }
             case Result.Replaced _ -> {}
             case Result.InvalidPattern _, Result.LimitExceeded _ ->
@@ -205,7 +205,7 @@ final class FindViewModel implements AutoCloseable {
 
     private void step(Step step) {
         if (findings.get().isRunning()) {
-            wanted = step;
+            pendingStep = step;
         } else if (!searched.equals(buffer.text()) || !isOpen) {
             isOpen = true;
             search(step, Duration.ZERO);
@@ -215,7 +215,7 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void selectMatch(Step step) {
-        wanted = Step.NONE;
+        pendingStep = Step.NONE;
         Spans matches = findings.get().matches();
         TextBuffer.State now = buffer.stateProperty().get();
         int count = matches.count();

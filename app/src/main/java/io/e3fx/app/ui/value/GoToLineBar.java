@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 /** Prompts for a line and an optional column. Hidden until it is opened. */
 final class GoToLineBar extends HBox {
 
-    private static final Pattern PLACE = Pattern.compile("\\s*(\\d{1,9})\\s*(?:[:,]\\s*(\\d{1,9})\\s*)?");
+    private static final Pattern POSITION = Pattern.compile("\\s*(\\d{1,9})\\s*(?:[:,]\\s*(\\d{1,9})\\s*)?");
 
     private final TextView view;
     private final Texts texts;
@@ -28,7 +28,7 @@ final class GoToLineBar extends HBox {
         this.texts = texts;
         getStyleClass().addAll("find-bar", "find-row");
         setAlignment(Pos.CENTER_LEFT);
-        Label name = Nodes.rigid(Nodes.label(texts.get("goToLine.line"), "field-name"));
+        Label name = Nodes.unshrinkable(Nodes.label(texts.get("goToLine.line"), "field-name"));
         line.setId("go-to-line");
         line.setAccessibleText(texts.get("goToLine.line"));
         line.setPrefColumnCount(9);
@@ -54,7 +54,7 @@ final class GoToLineBar extends HBox {
     }
 
     private void go() {
-        Matcher place = PLACE.matcher(line.getText());
+        Matcher place = POSITION.matcher(line.getText());
         if (!place.matches()) {
             range.setText(texts.get("goToLine.wrong"));
             range.getStyleClass().add("field-problem");

@@ -33,7 +33,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private final Button jump;
     private final Button back;
     private final Subscriptions subscriptions = new Subscriptions();
-    private Optional<FormatCheck.Invalid> place = Optional.empty();
+    private Optional<FormatCheck.Invalid> syntaxError = Optional.empty();
 
     /** Moves the cursor to a position in the value. */
     interface Jump {
@@ -51,7 +51,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         Runnable showAsIs = () -> model.showAs(Display.AS_IS);
         Runnable showError = () -> {
             showAsIs.run();
-            place.ifPresent(error -> jumping.to(error.line(), error.column()));
+            syntaxError.ifPresent(error -> jumping.to(error.line(), error.column()));
         };
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
@@ -68,7 +68,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     }
 
     private void show(ValueState now) {
-        place = Optional.empty();
+        syntaxError = Optional.empty();
         Bytes value = model.valueProperty().get();
         Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
@@ -86,7 +86,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         } else {
             checked(now, now.check());
         }
-        Nodes.show(jump, place.isPresent());
+        Nodes.show(jump, syntaxError.isPresent());
         Nodes.show(back, now.display() != Display.AS_IS && now.facts().bytes() == ByteKind.TEXT);
     }
 
@@ -120,7 +120,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     }
 
     private void invalid(ValueState now, FormatCheck.Invalid error) {
-        place = Optional.of(error);
+        syntaxError = Optional.of(error);
         showMessage(
                 Icon.ERROR,
                 texts.get(
@@ -136,7 +136,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     }
 
     private void showMessage(Icon icon, String text) {
-        TONES.forEach((each, tone) -> Nodes.style(this, tone, each == icon));
+        TONES.forEach((each, tone) -> Nodes.toggleStyleClass(this, tone, each == icon));
         picture.show(icon);
         message.setText(text);
         Nodes.show(this, true);

@@ -101,7 +101,9 @@ record TextSearch(String query, Case caseRule, Kind kind) {
             return new Result.Found(Spans.none(), false);
         }
         try {
-            return TimedPattern.of(query, caseRule, kind).on(text, work::on).orElseGet(Result.LimitExceeded::new);
+            return TimedPattern.of(query, caseRule, kind)
+                    .withMatcher(text, work::on)
+                    .orElseGet(Result.LimitExceeded::new);
         } catch (PatternSyntaxException invalid) {
             return new Result.InvalidPattern(invalid.getDescription());
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {

@@ -31,13 +31,13 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model = new ValueViewModel(context);
         view = new TextView(model.buffer(), Colours.STYLE_CLASSES, TextNames.of(accessibleName, texts::get));
         view.setId("value");
-        finder = new Finder(context, model.buffer(), view::find, view::requestFocus);
+        finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
         goToBar = new GoToLineBar(view, texts);
         FormatBar formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
         ProblemBar problems = new ProblemBar(model, texts, this::jump);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
-        Nodes.fill(bars, formatBar, finder.bar(), goToBar);
+        Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);
         setTop(bars);
         setCenter(view);
         setBottom(problems);
@@ -64,8 +64,8 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     }
 
     /** Whether the typed text cannot be decoded. If so, {@link #valueProperty} holds the last valid value. */
-    public ReadOnlyBooleanProperty brokenProperty() {
-        return model.brokenProperty();
+    public ReadOnlyBooleanProperty invalidInputProperty() {
+        return model.invalidInputProperty();
     }
 
     /**

@@ -49,7 +49,7 @@ record ValueState(
     }
 
     /** Switches the display mode and clears any conversion failure. */
-    ValueState shown(Display next, Charset nextCharset) {
+    ValueState withDisplay(Display next, Charset nextCharset) {
         return new ValueState(next, nextCharset, selected, facts, check, Optional.empty(), isEditable);
     }
 
@@ -61,7 +61,7 @@ record ValueState(
         return new ValueState(display, charset, selected, next, check, failure, isEditable);
     }
 
-    ValueState checked(Optional<FormatCheck> next) {
+    ValueState withCheck(Optional<FormatCheck> next) {
         return new ValueState(display, charset, selected, facts, next, failure, isEditable);
     }
 
@@ -69,7 +69,7 @@ record ValueState(
         return new ValueState(display, charset, selected, facts, check, next, isEditable);
     }
 
-    ValueState editable(boolean next) {
+    ValueState withEditable(boolean next) {
         return new ValueState(display, charset, selected, facts, check, failure, next);
     }
 }

@@ -39,7 +39,7 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
-    private final ReadOnlyBooleanWrapper broken = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper invalidInput = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Disclosure> disclosure = new ReadOnlyObjectWrapper<>(Disclosure.NONE);
     private final Latest analysing;
     private final Latest converting;
@@ -71,8 +71,8 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /** Whether the typed text cannot be decoded. If so, the value is the last valid one. */
-    ReadOnlyBooleanProperty brokenProperty() {
-        return broken.getReadOnlyProperty();
+    ReadOnlyBooleanProperty invalidInputProperty() {
+        return invalidInput.getReadOnlyProperty();
     }
 
     ReadOnlyObjectProperty<ValueState> stateProperty() {
@@ -125,12 +125,12 @@ final class ValueViewModel implements AutoCloseable {
         }
         ByteKind kind = ByteKind.of(newValue);
         Display natural = Display.of(kind, mayType);
-        ValueState now = state.get().withFailure(Optional.empty()).checked(Optional.empty());
+        ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
         boolean isChanged = !isSameKey || kind != now.facts().bytes();
         ValueState known = isSameKey ? now : now.selected(choices.format(newKey));
         state.set(
                 isChanged
-                        ? known.shown(natural, now.charset())
+                        ? known.withDisplay(natural, now.charset())
                                 .withFacts(new Facts(guessFormat(newValue, kind), false, kind))
                         : known);
         if (isChanged && natural != Display.AS_IS) {
@@ -154,7 +154,7 @@ final class ValueViewModel implements AutoCloseable {
             Display natural = Display.of(kind, isEditable);
             if (natural == Display.OBJECT) {
                 // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
-                state.set(state.get().shown(natural, state.get().charset()));
+                state.set(state.get().withDisplay(natural, state.get().charset()));
                 showText("", Spans.none(), false);
             }
             showAs(natural);
@@ -173,7 +173,7 @@ final class ValueViewModel implements AutoCloseable {
         boolean isReformatted =
                 editable == Display.AS_IS && (display == Display.FORMATTED || display == Display.MINIFIED);
         Optional<TextBuffer.State> place = isReformatted
-                ? shown.in(value.get().text())
+                ? shown.mappedTo(value.get().text())
                 : Optional.of(shown).filter(_ -> display == editable);
         if (place.isEmpty()) {
             fail(new ConversionFailure.ReadOnlyView());
@@ -210,7 +210,7 @@ final class ValueViewModel implements AutoCloseable {
         }
         converting.cancel();
         boolean isChanged = state.get().display() != Display.AS_IS;
-        state.set(state.get().shown(Display.AS_IS, state.get().charset()));
+        state.set(state.get().withDisplay(Display.AS_IS, state.get().charset()));
         if (isChanged) {
             showText(value.get().text(), Spans.none(), false);
             analyse(Duration.ZERO);
@@ -262,7 +262,7 @@ final class ValueViewModel implements AutoCloseable {
         if (wanted.encoding().isPresent()) {
             // Convert synchronously, so that the user cannot type before the encoded text appears.
             converting.cancel();
-            state.set(state.get().shown(wanted, charset));
+            state.set(state.get().withDisplay(wanted, charset));
             showText(wanted.encoding().get().encode(text), Spans.none(), false);
             updateEditable();
             return;
@@ -272,14 +272,14 @@ final class ValueViewModel implements AutoCloseable {
         converting.run(() -> Conversion.of(wanted, format, charset, text, revision, disclosed), result -> {
             switch (result) {
                 case Conversion.Text done -> {
-                    state.set(state.get().shown(wanted, charset));
+                    state.set(state.get().withDisplay(wanted, charset));
                     showText(done.text(), done.colours(), false);
                 }
                 case Conversion.Rejected rejected -> {
                     if (state.get().facts().bytes().isText()) {
                         showAs(Display.AS_IS);
                     } else {
-                        state.set(state.get().shown(Display.BYTES, charset));
+                        state.set(state.get().withDisplay(Display.BYTES, charset));
                         showText(HexDump.of(text.toArray()), Spans.none(), false);
                     }
                     fail(rejected.failure());
@@ -299,7 +299,7 @@ final class ValueViewModel implements AutoCloseable {
         buffer.show(text);
         buffer.select(caret, caret);
         isShowing = false;
-        broken.set(false);
+        invalidInput.set(false);
         colours.set(parts);
     }
 
@@ -308,9 +308,9 @@ final class ValueViewModel implements AutoCloseable {
             Optional<Bytes> typed = state.get()
                     .display()
                     .encoding()
-                    .map(encoding -> encoding.value(now.text()))
+                    .map(encoding -> encoding.decode(now.text()))
                     .orElseGet(() -> Optional.of(Bytes.of(now.text())));
-            broken.set(typed.isEmpty());
+            invalidInput.set(typed.isEmpty());
             state.set(state.get()
                     .withFailure(
                             typed.isEmpty() ? Optional.of(new ConversionFailure.InvalidInput()) : Optional.empty()));
@@ -333,12 +333,12 @@ final class ValueViewModel implements AutoCloseable {
         if (shown.size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
             colours.set(Colours.of(state.get().format(), shown.text()));
         }
-        analysing.run(delay, () -> Analysis.at(shown, selected, before), this::analysed);
+        analysing.run(delay, () -> Analysis.of(shown, selected, before), this::analysed);
     }
 
     private void analysed(Analysis analyse) {
         lastDetected = analyse.facts().detected();
-        state.set(state.get().withFacts(analyse.facts()).checked(Optional.of(analyse.check())));
+        state.set(state.get().withFacts(analyse.facts()).withCheck(Optional.of(analyse.check())));
         if (state.get().display() == Display.AS_IS) {
             colours.set(analyse.colours());
         }
@@ -348,11 +348,11 @@ final class ValueViewModel implements AutoCloseable {
         Display display = state.get().display();
         // Editing binary data as text would corrupt the bytes that are not valid UTF-8.
         boolean isLossless = display.encoding().isPresent() || value.get().isText();
-        state.set(state.get().editable(mayType && display.isEditable() && isLossless));
+        state.set(state.get().withEditable(mayType && display.isEditable() && isLossless));
     }
 
     private record Analysis(Facts facts, Spans colours, FormatCheck check) {
-        static Analysis at(Bytes value, Optional<Format> selected, Format before) {
+        static Analysis of(Bytes value, Optional<Format> selected, Format before) {
             ByteKind kind = ByteKind.of(value);
             String text = value.text();
             Format detected = kind.isText() ? Format.of(text, before) : Format.PLAIN;

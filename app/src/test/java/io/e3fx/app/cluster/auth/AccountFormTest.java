@@ -72,7 +72,7 @@ class AccountFormTest {
     @Test
     void enablingAuthCreatesMissingRootUserAndRole() {
         Credentials root = new Credentials("root", "x");
-        assertThat(AccountForm.enabling(NOW, "x"))
+        assertThat(AccountForm.enableAuthChanges(NOW, "x"))
                 .containsExactly(
                         new AccountChange.AddUser(root),
                         new AccountChange.AddRole("root"),
@@ -83,7 +83,7 @@ class AccountFormTest {
                 Accounts.Scope.ALL,
                 List.of(new User("root", List.of("root"))),
                 List.of(new Role("root", List.of())));
-        assertThat(AccountForm.enabling(made, "x"))
+        assertThat(AccountForm.enableAuthChanges(made, "x"))
                 .containsExactly(new AccountChange.SetPassword(root), new AccountChange.Enable());
     }
 

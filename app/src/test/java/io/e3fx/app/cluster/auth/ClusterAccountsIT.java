@@ -112,15 +112,15 @@ class ClusterAccountsIT {
         assertThat(made.user("ann")).contains(new User("ann", List.of("editors")));
         assertThat(made.role("editors")).contains(new Role("editors", List.of(WRITING, READING)));
 
-        nobody.apply(AccountForm.enabling(made, ROOT.password()));
+        nobody.apply(AccountForm.enableAuthChanges(made, ROOT.password()));
         assertThat(nobody.read().scope()).isEqualTo(Scope.NONE);
-        ClusterAccounts root = accounts(access(api).as(ROOT, made));
+        ClusterAccounts root = accounts(access(api).withCredentials(ROOT, made));
         Accounts on = root.read();
         assertThat(on.isEnabled()).isTrue();
         assertThat(on.scope()).isEqualTo(Scope.ALL);
         assertThat(on.user("root")).contains(new User("root", List.of("root")));
 
-        ConnectionSettings hers = access(api).as(ANN, on);
+        ConnectionSettings hers = access(api).withCredentials(ANN, on);
         assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? TreePath.of("/app") : TreePath.ROOT);
         Accounts own = accounts(hers).read();
         assertThat(own.isEnabled()).isTrue();

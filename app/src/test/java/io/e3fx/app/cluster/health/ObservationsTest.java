@@ -234,7 +234,7 @@ class ObservationsTest {
     private List<Finding> poll(ObservedMember... members) {
         now = now.plusSeconds(1);
         ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
-        history = history.after(cluster, now);
+        history = history.withObservation(cluster, now);
         var facts = Stream.of(members)
                 .collect(Collectors.toMap(
                         ObservedMember::id,

@@ -332,7 +332,7 @@ class EditStateTest {
 
     private static Input applied(KeyRow node) {
         return new Input.Written(
-                new WriteOutcome.Applied(Event.put(node, Optional.empty()).flat()));
+                new WriteOutcome.Applied(Event.put(node, Optional.empty()).toWriteEvent()));
     }
 
     private static Input conflict(KeyRow current) {

@@ -73,7 +73,7 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Resolution.BOTH);
+        merge().resolve(Resolution.BOTH);
         MergeViewModel before = merge();
         keys.put("/other", "x");
         editor.select(Optional.of(TreePath.of("/other")));
@@ -87,7 +87,7 @@ class EditorPagesTest {
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
         assertThat(storedDraft().merge()).as("no manual action").isEmpty();
-        merge().choose(Resolution.BOTH);
+        merge().resolve(Resolution.BOTH);
         merge().type("by hand\n" + text());
         String before = text();
         EditorViewModel next = new EditorViewModel(keys, background, kit.clock());
@@ -98,10 +98,10 @@ class EditorPagesTest {
             MergeViewModel.State.Ready ready =
                     (MergeViewModel.State.Ready) back.merge().stateProperty().get();
             assertThat(ready.text().text()).isEqualTo(before);
-            assertThat(ready.text().openCount()).isEqualTo(1);
+            assertThat(ready.text().unresolvedCount()).isEqualTo(1);
             assertThat(next.draftsProperty().get())
                     .isEqualTo(editor.draftsProperty().get());
-            back.merge().choose(Resolution.THEIRS);
+            back.merge().resolve(Resolution.THEIRS);
             nextPages.useMerged(
                     ((MergeViewModel.State.Ready) back.merge().stateProperty().get())
                             .text()
@@ -118,7 +118,7 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Resolution.BOTH);
+        merge().resolve(Resolution.BOTH);
         assertThat(storedDraft().merge()).isPresent();
         pages.showValue();
         assertThat(storedDraft().merge()).isEmpty();
@@ -129,7 +129,7 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Resolution.BOTH);
+        merge().resolve(Resolution.BOTH);
         pages.close();
         assertThat(storedDraft().merge()).isPresent();
     }

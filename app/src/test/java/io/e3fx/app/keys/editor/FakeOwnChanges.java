@@ -26,7 +26,7 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
-    public ObservableValue<?> known() {
+    public ObservableValue<?> recordedChanges() {
         return known;
     }
 }

@@ -41,7 +41,7 @@ class EventsViewModelTest {
         history.add(set("/a", 2));
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a", 4)));
         assertThat(requested).isEmpty();
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         model.accept(List.of(changed("/b", 5)));
         assertThat(requested).containsExactly("/");
         assertThat(keys(model)).containsExactly("/b", "/a", "/a");
@@ -51,7 +51,7 @@ class EventsViewModelTest {
     @Test
     void reloadsHistoryAfterWatchGap() {
         EventsViewModel model = withHistory();
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         history.add(set("/missed", 7));
         model.accept(List.of(new WatchUpdate.Reload(8)));
         assertThat(keys(model)).containsExactly("/missed");
@@ -60,7 +60,7 @@ class EventsViewModelTest {
     @Test
     void reusesReceivedEventsAfterPathChangeIfHistoryIsUnavailable() {
         EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), background, kit.clock());
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));
         Instant reloaded = kit.clock().instant();
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a/x", 4), changed("/b/x", 5)));
@@ -73,7 +73,7 @@ class EventsViewModelTest {
     @Test
     void buffersEventsWhilePaused() {
         EventsViewModel model = withHistory();
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         model.pausedProperty().set(true);
         model.accept(List.of(changed("/a", 4)));
         assertThat(keys(model)).isEmpty();
@@ -84,7 +84,7 @@ class EventsViewModelTest {
     @Test
     void searchesOlderRevisionsOnlyOnRequest() {
         EventsViewModel model = withHistory();
-        model.watchedProperty().set(true);
+        model.visibleProperty().set(true);
         history.add(set("/old", 2));
         model.searchFurther();
         assertThat(keys(model)).containsExactly("/old");
@@ -99,7 +99,7 @@ class EventsViewModelTest {
         PastKeys past = new PastKeys(new KitKeys(kit, ApiVersion.V3), (key, _, maxRevisions, sink) -> {
             requested.add(key.toString());
             limits.add(maxRevisions);
-            history.stream().map(Event::flat).forEach(sink);
+            history.stream().map(Event::toWriteEvent).forEach(sink);
             return COVERAGE;
         });
         return new EventsViewModel(TreePath.ROOT, Optional.of(past), background, kit.clock());

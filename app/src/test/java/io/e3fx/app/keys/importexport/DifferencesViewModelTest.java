@@ -45,10 +45,10 @@ class DifferencesViewModelTest {
         assertThat(found.rows())
                 .extracting(row -> row.difference().kind())
                 .containsExactly(Kind.NEW, Kind.ONLY_IN_TARGET, Kind.SAME);
-        assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key");
+        assertThat(model.selectedProperty().get().plannedText(Texts.load())).isEqualTo("Create 1 key");
         assertThat(model.plan().orElseThrow().deletes()).isEmpty();
         model.selectAll(true);
-        assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key, delete 1 key");
+        assertThat(model.selectedProperty().get().plannedText(Texts.load())).isEqualTo("Create 1 key, delete 1 key");
         assertThat(model.plan().orElseThrow().tally())
                 .isEqualTo(model.selectedProperty().get());
         assertThat(model.plan().orElseThrow().deletes()).hasSize(1);

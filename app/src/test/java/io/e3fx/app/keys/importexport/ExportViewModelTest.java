@@ -69,7 +69,7 @@ class ExportViewModelTest {
         keys.mkdir("/app/empty");
         model.formatProperty().set(FileFormat.ENV);
         model.read(List.of(TreePath.of("/app")));
-        assertThat(ready().beginning()).isEqualTo("port=1\ndb_host=h\n");
+        assertThat(ready().preview()).isEqualTo("port=1\ndb_host=h\n");
         assertThat(ready().losses().names())
                 .isEqualTo(Map.of(
                         Loss.RENAMED, List.of("db/host \u2192 db_host"),
@@ -86,9 +86,9 @@ class ExportViewModelTest {
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);
         model.read(List.of(TreePath.of("/app/a"), TreePath.of("/app/b")));
-        assertThat(ready().beginning()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
+        assertThat(ready().preview()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
         model.formatProperty().set(FileFormat.ETCDCTL);
-        assertThat(ready().beginning()).as("/app/b in base64").contains("L2FwcC9i");
+        assertThat(ready().preview()).as("/app/b in base64").contains("L2FwcC9i");
     }
 
     @Test

@@ -382,7 +382,7 @@ abstract class OperationsIT {
         for (String directory : directories) {
             TreePath path = TreePath.of(directory);
             if (assertDoesNotThrow(() -> keys.findInTree(path)).isPresent()) {
-                assertDoesNotThrow(() -> keys.subtree(path, LIMITS.planned(), _ -> {}))
+                assertDoesNotThrow(() -> keys.subtree(path, LIMITS.readBounds(), _ -> {}))
                         .keys()
                         .forEach(node -> node.value()
                                 .ifPresent(value -> values.put(node.path().text(), value.text())));

@@ -45,7 +45,7 @@ class SearchViewModelTest {
     private final Queue<Runnable> pulses = new ConcurrentLinkedQueue<>();
     private final Background background = new Background(
             kit.clock().executor("test"),
-            new FxMailbox(kit.clock(), kit.clock().include(pulses::add, this::runPulses)::execute));
+            new FxMailbox(kit.clock(), kit.clock().track(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private KeySource source = new KeySource.Live(keys);
     private final SearchViewModel model =
@@ -243,7 +243,7 @@ class SearchViewModelTest {
         type("a");
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(TreePath.of("/a"), TreePath.of("/a").own());
+                .containsExactly(TreePath.of("/a"), TreePath.of("/a").asOwnKey());
     }
 
     @Test
@@ -256,7 +256,7 @@ class SearchViewModelTest {
         deliverHits();
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(TreePath.of("/app").own());
+                .containsExactly(TreePath.of("/app").asOwnKey());
 
         // The result must also be correct if the child arrives before "/app". Change the child to get that order: the
         // name cache reports changed keys first.
@@ -265,7 +265,7 @@ class SearchViewModelTest {
         deliverHits();
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(TreePath.of("/app").own(), TreePath.of("/app/a"));
+                .containsExactly(TreePath.of("/app").asOwnKey(), TreePath.of("/app/a"));
     }
 
     @Test
@@ -275,7 +275,7 @@ class SearchViewModelTest {
         watch(keys.put("/app/x", ""));
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(TreePath.of("/app").own());
+                .containsExactly(TreePath.of("/app").asOwnKey());
     }
 
     @Test

@@ -116,7 +116,7 @@ class KeyTreeTest {
     void keyReappearsWhenDirectoryOfSameNameIsDeleted() {
         KeyTree tree = loaded.apply(List.of(
                         Event.delete(directory("/d", 11), Optional.empty()),
-                        set(key("/d", "v", 2)).at(11)))
+                        set(key("/d", "v", 2)).withRevision(11)))
                 .tree();
         assertThat(tree.entry(TreePath.of("/d"))).get().returns(2L, TreeEntry::modRevision);
     }

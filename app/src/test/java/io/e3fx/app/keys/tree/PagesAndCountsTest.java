@@ -184,7 +184,8 @@ class PagesAndCountsTest {
     void countOfPartlyReadableDirectoryIsLowerBound() {
         startCounting();
         keys.cluster().enableAuth();
-        ConnectionSettings ann = keys.access().as(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);
+        ConnectionSettings ann =
+                keys.access().withCredentials(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);
         try (ClusterClient client = Clients.open(ann, ann.options())) {
             model.readFrom(client.keys());
             pass(1);

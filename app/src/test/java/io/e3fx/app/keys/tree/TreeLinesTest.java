@@ -42,8 +42,8 @@ class TreeLinesTest {
             }
         }
         KeyTree loaded = tree;
-        TreeLines lines =
-                TreeLines.of(TreePath.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
+        TreeLines lines = TreeLines.of(
+                TreePath.ROOT, true, directory -> contents(loaded, directory.toString()), open::expandedChildren);
         List<String> expected = new ArrayList<>(List.of("/"));
         walk(tree, open, "/", expected);
         List<String> found = new ArrayList<>();

@@ -150,7 +150,8 @@ class ConnectionCheckTest {
         assertThat(check(trusting(keys)).failure()).contains(new ConnectionFinding.ClientCertificate());
 
         Environment slow = new Environment(Scheduler.SYSTEM, Optional.of(new SlowNetwork()));
-        assertThat(check(trusting(keys).in(slow)).failure()).contains(new ConnectionFinding.ClientCertificate());
+        assertThat(check(trusting(keys).withEnvironment(slow)).failure())
+                .contains(new ConnectionFinding.ClientCertificate());
     }
 
     @Test

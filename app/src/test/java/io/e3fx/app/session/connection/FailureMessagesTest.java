@@ -42,7 +42,7 @@ class FailureMessagesTest {
                 .hasSizeGreaterThan(90)
                 .allSatisfy(line -> assertThat(message(line))
                         .containsPattern(NEXT_STEP)
-                        .doesNotContain(texts.get(NextStep.READ_LOG.text())));
+                        .doesNotContain(texts.get(NextStep.READ_LOG.messageKey())));
     }
 
     @Test
@@ -57,7 +57,7 @@ class FailureMessagesTest {
     void quotesUnknownErrorWithGenericAdvice() {
         assertThat(message("etcdserver: something new"))
                 .contains("etcdserver: something new")
-                .endsWith(texts.get(NextStep.READ_LOG.text()));
+                .endsWith(texts.get(NextStep.READ_LOG.messageKey()));
     }
 
     @Test

@@ -20,7 +20,7 @@ class DeletionCollectorTest {
         delete(3, "/e");
         delete(7, "/d");
         assertThat(lines()).containsExactly("7 [/d, /d/a, /d/b] +0", "3 [/e] +0");
-        assertThat(collector.isCut()).isFalse();
+        assertThat(collector.isTruncated()).isFalse();
     }
 
     @Test
@@ -39,14 +39,14 @@ class DeletionCollectorTest {
         delete(4, "/x", "/y", "/z");
         delete(2, "/older/range");
         assertThat(lines()).containsExactly("4 [/x, /y, /z] +0", "3 [/a] +2");
-        assertThat(collector.isCut()).isTrue();
+        assertThat(collector.isTruncated()).isTrue();
     }
 
     @Test
     void truncatesWhenTotalKeyLengthExceedsLimit() {
         collector = new DeletionCollector(100, 4);
         delete(2, "/a", "/b");
-        assertThat(collector.isCut()).isFalse();
+        assertThat(collector.isTruncated()).isFalse();
         delete(2, "/c");
         assertThat(lines()).containsExactly("2 [/a, /b] +1");
     }

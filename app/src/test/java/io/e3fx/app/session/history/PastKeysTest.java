@@ -36,14 +36,14 @@ class PastKeysTest {
         for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
             deleted("/d/" + i, i + 2);
         }
-        assertThat(deletions("/").isCut()).isFalse();
+        assertThat(deletions("/").isTruncated()).isFalse();
         deleted("/d/last", PastKeys.MAX_DELETED_KEYS + 2);
         PastKeys.Deletions result = deletions("/");
         assertThat(keys(result))
                 .hasSize(PastKeys.MAX_DELETED_KEYS)
                 .startsWith("/d/last")
                 .endsWith("/d/1");
-        assertThat(result.isCut()).isTrue();
+        assertThat(result.isTruncated()).isTrue();
     }
 
     @Test
@@ -79,7 +79,7 @@ class PastKeysTest {
 
     private PastKeys pastKeys(long compacted) {
         KeyHistory stubHistory = (_, _, _, sink) -> {
-            history.stream().map(Event::flat).forEach(sink);
+            history.stream().map(Event::toWriteEvent).forEach(sink);
             return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
         };
         return new PastKeys(new OneKey(), stubHistory);

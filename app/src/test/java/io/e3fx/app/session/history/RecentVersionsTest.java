@@ -20,7 +20,7 @@ class RecentVersionsTest {
     @Test
     void newKeyAndObservedWritesNeedNoReads() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1))
-                .then(past.version("/a", 2))
+                .withCurrent(past.version("/a", 2))
                 .complete(past);
         assertThat(recent.versions()).extracting(KeyEntry::version).containsExactly(2L, 1L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.CREATED);
@@ -30,8 +30,8 @@ class RecentVersionsTest {
     @Test
     void startsOverAfterMissedWriteOrForAnotherKey() {
         RecentVersions first = RecentVersions.of(past.version("/a", 1));
-        assertThat(first.then(past.version("/a", 3))).isEqualTo(RecentVersions.of(past.version("/a", 3)));
-        assertThat(first.then(past.version("/b", 2))).isEqualTo(RecentVersions.of(past.version("/b", 2)));
+        assertThat(first.withCurrent(past.version("/a", 3))).isEqualTo(RecentVersions.of(past.version("/a", 3)));
+        assertThat(first.withCurrent(past.version("/b", 2))).isEqualTo(RecentVersions.of(past.version("/b", 2)));
     }
 
     @Test

@@ -195,7 +195,7 @@ class ClusterMaintenanceTest {
             }
 
             @Override
-            public void at(String member, double share) {
+            public void onProgress(String member, double share) {
                 count++;
             }
         };

@@ -30,7 +30,7 @@ class WatchLoopIT {
     @Test
     void watchIsNotReportedLiveWhileItLagsBehindAMember(@TempDir Path folder) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-        try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitServing();
+        try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitReady();
                 V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
                 WatchLoop watch = new WatchLoop(
                         client,

@@ -119,9 +119,9 @@ class WatchLoopTest {
     @Test
     void closesWatchOnPartitionedMember() throws InterruptedException {
         awaitLive();
-        loop.follow(seen(ObservedState.FOLLOWER));
+        loop.onMemberStates(seen(ObservedState.FOLLOWER));
         assertThat(updates).isEmpty();
-        loop.follow(seen(ObservedState.LEADERLESS));
+        loop.onMemberStates(seen(ObservedState.LEADERLESS));
         assertThat(next())
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,

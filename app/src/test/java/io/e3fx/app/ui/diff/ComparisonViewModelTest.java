@@ -42,10 +42,10 @@ class ComparisonViewModelTest {
         MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m1\nb\nm2\n", "t1\nb\nt2\n", Optional.empty(), now);
         merge.go(1);
         assertThat(ready(merge).current()).isEqualTo(1);
-        merge.choose(Resolution.MINE);
+        merge.resolve(Resolution.MINE);
         assertThat(ready(merge).current()).isZero();
         assertThat(ready(merge).isResolved()).isFalse();
-        merge.choose(Resolution.THEIRS);
+        merge.resolve(Resolution.THEIRS);
         assertThat(ready(merge).isResolved()).isTrue();
         assertThat(ready(merge).text().text()).isEqualTo("t1\nb\nm2\n");
         merge.go(-1);
@@ -56,7 +56,7 @@ class ComparisonViewModelTest {
     void mergeWithoutConflictsIsResolvedAndEditable() {
         MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m\nb\n2\n", "1\nb\nt\n", Optional.empty(), now);
         assertThat(ready(merge).isResolved()).isTrue();
-        merge.choose(Resolution.MINE);
+        merge.resolve(Resolution.MINE);
         merge.type("typed");
         assertThat(ready(merge).text().text()).isEqualTo("typed");
     }

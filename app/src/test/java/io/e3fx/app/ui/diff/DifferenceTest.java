@@ -19,7 +19,7 @@ class DifferenceTest {
                         " 1 1 1", " 2 2 2", " 3 3 3", " 4 4 4", "- 5 _ 5", "+ _ 5 X", " 6 6 6", " 7 7 7", " 8 8 8",
                         "- 9 _ 9", "+ _ 9 9", "+no end"));
         assertThat(difference.addedCount()).isEqualTo(2);
-        assertThat(Difference.between("a", "a").isNone()).isTrue();
+        assertThat(Difference.between("a", "a").isEmpty()).isTrue();
     }
 
     @Test
@@ -57,7 +57,7 @@ class DifferenceTest {
     void listsStartOfEachChangeOnce() {
         String many = "same\n".repeat(50);
         Difference difference = Difference.between("a\n" + many + "b\n", "A\nB\n" + many + "B");
-        assertThat(difference.changes()).isEqualTo(List.of(0, 10));
+        assertThat(difference.changeStartIndexes()).isEqualTo(List.of(0, 10));
     }
 
     @Test
@@ -73,7 +73,7 @@ class DifferenceTest {
         Difference difference = Difference.between(before.toString(), after);
         assertThat(difference.addedCount()).isEqualTo(2);
         assertThat(difference.removedCount()).isEqualTo(2);
-        assertThat(difference.changes()).hasSize(3);
+        assertThat(difference.changeStartIndexes()).hasSize(3);
     }
 
     @Test

@@ -16,24 +16,24 @@ class MergeTextTest {
     @Test
     void keepsBaseTextInConflictsAndMergesTheRest() {
         assertThat(two.text()).isEqualTo("a\nb\nC\nd\ne\n");
-        assertThat(two.openCount()).isEqualTo(2);
+        assertThat(two.unresolvedCount()).isEqualTo(2);
     }
 
     @Test
     void resolutionReplacesOnlyItsConflict() {
-        MergeText first = two.choose(0, Resolution.BOTH);
+        MergeText first = two.resolve(0, Resolution.BOTH);
         assertThat(first.text()).isEqualTo("mine a\ntheir a\nb\nC\nd\ne\n");
-        MergeText second = first.choose(1, Resolution.THEIRS);
+        MergeText second = first.resolve(1, Resolution.THEIRS);
         assertThat(second.text()).isEqualTo("mine a\ntheir a\nb\nC\nd\ntheir e\n");
-        assertThat(second.openCount()).isZero();
-        assertThat(second.choose(0, Resolution.MINE).text()).isEqualTo("mine a\nb\nC\nd\ntheir e\n");
+        assertThat(second.unresolvedCount()).isZero();
+        assertThat(second.resolve(0, Resolution.MINE).text()).isEqualTo("mine a\nb\nC\nd\ntheir e\n");
     }
 
     @Test
     void resumesSavedProgress() {
-        MergeText left = two.choose(0, Resolution.BOTH).typed("mine a\ntheir a\nb\nC!\nd\ne\n");
+        MergeText left = two.resolve(0, Resolution.BOTH).withEditedText("mine a\ntheir a\nb\nC!\nd\ne\n");
         MergeProgress progress = MergeProgress.of(left);
-        MergeProgress back = MergeProgress.parse(progress.text(), progress.conflicts());
+        MergeProgress back = MergeProgress.parse(progress.text(), progress.encodeRanges());
         assertThat(two.resumed(back)).isEqualTo(left);
     }
 
@@ -41,54 +41,56 @@ class MergeTextTest {
     void treatsProgressOfDifferentMergeAsTypedText() {
         MergeText back = two.resumed(MergeProgress.parse("all by hand\n", "0-3"));
         assertThat(back.text()).isEqualTo("all by hand\n");
-        assertThat(back.openCount()).isZero();
+        assertThat(back.unresolvedCount()).isZero();
     }
 
     @Test
     void resolvesAllRemainingConflicts() {
-        assertThat(two.choose(0, Resolution.THEIRS).chooseOpen(Resolution.MINE).text())
+        assertThat(two.resolve(0, Resolution.THEIRS)
+                        .resolveRemaining(Resolution.MINE)
+                        .text())
                 .isEqualTo("their a\nb\nC\nd\nmine e\n");
     }
 
     @Test
     void nextUnresolvedConflictWrapsAround() {
-        assertThat(two.nextOpen(-1)).hasValue(0);
-        assertThat(two.nextOpen(0)).hasValue(1);
-        assertThat(two.nextOpen(1)).hasValue(0);
-        assertThat(two.choose(0, Resolution.MINE).nextOpen(1)).hasValue(1);
-        assertThat(two.chooseOpen(Resolution.MINE).nextOpen(0)).isEmpty();
-        assertThat(MergeText.of(Merge.of("a", "a", "b")).nextOpen(-1)).isEmpty();
+        assertThat(two.nextUnresolved(-1)).hasValue(0);
+        assertThat(two.nextUnresolved(0)).hasValue(1);
+        assertThat(two.nextUnresolved(1)).hasValue(0);
+        assertThat(two.resolve(0, Resolution.MINE).nextUnresolved(1)).hasValue(1);
+        assertThat(two.resolveRemaining(Resolution.MINE).nextUnresolved(0)).isEmpty();
+        assertThat(MergeText.of(Merge.of("a", "a", "b")).nextUnresolved(-1)).isEmpty();
     }
 
     @Test
     void typingInConflictResolvesIt() {
-        MergeText typed = two.typed("by hand\nb\nC\nd\ne\n");
-        assertThat(typed.places().getFirst().resolution()).contains(Resolution.BY_HAND);
-        assertThat(typed.openCount()).isEqualTo(1);
-        assertThat(typed.choose(1, Resolution.MINE).text()).isEqualTo("by hand\nb\nC\nd\nmine e\n");
-        assertThat(typed.choose(0, Resolution.MINE).text()).isEqualTo("mine a\nb\nC\nd\ne\n");
+        MergeText typed = two.withEditedText("by hand\nb\nC\nd\ne\n");
+        assertThat(typed.ranges().getFirst().resolution()).contains(Resolution.BY_HAND);
+        assertThat(typed.unresolvedCount()).isEqualTo(1);
+        assertThat(typed.resolve(1, Resolution.MINE).text()).isEqualTo("by hand\nb\nC\nd\nmine e\n");
+        assertThat(typed.resolve(0, Resolution.MINE).text()).isEqualTo("mine a\nb\nC\nd\ne\n");
     }
 
     @Test
     void typingBetweenConflictsResolvesNone() {
-        MergeText typed = two.typed("a\nb\nX\nC\nd\ne\n");
-        assertThat(typed.openCount()).isEqualTo(2);
-        assertThat(typed.chooseOpen(Resolution.MINE).text()).isEqualTo("mine a\nb\nX\nC\nd\nmine e\n");
+        MergeText typed = two.withEditedText("a\nb\nX\nC\nd\ne\n");
+        assertThat(typed.unresolvedCount()).isEqualTo(2);
+        assertThat(typed.resolveRemaining(Resolution.MINE).text()).isEqualTo("mine a\nb\nX\nC\nd\nmine e\n");
     }
 
     @Test
     void acceptsCurrentTextAsResolution() {
-        MergeText kept = two.choose(0, Resolution.BY_HAND);
+        MergeText kept = two.resolve(0, Resolution.BY_HAND);
         assertThat(kept.text()).isEqualTo(two.text());
-        assertThat(kept.places().getFirst().resolution()).isEqualTo(Optional.of(Resolution.BY_HAND));
+        assertThat(kept.ranges().getFirst().resolution()).isEqualTo(Optional.of(Resolution.BY_HAND));
     }
 
     @Test
     void keepingBothSidesInsertsLineBreakBetweenThem() {
         MergeText open = MergeText.of(Merge.of("", "mine", "theirs"));
-        assertThat(open.choose(0, Resolution.BOTH).text()).isEqualTo("mine\ntheirs");
+        assertThat(open.resolve(0, Resolution.BOTH).text()).isEqualTo("mine\ntheirs");
         MergeText last = MergeText.of(Merge.of("a\nb", "a\nmine", "a\ntheirs\n"));
-        assertThat(last.choose(0, Resolution.BOTH).text()).isEqualTo("a\nmine\ntheirs\n");
+        assertThat(last.resolve(0, Resolution.BOTH).text()).isEqualTo("a\nmine\ntheirs\n");
     }
 
     @Test
@@ -97,9 +99,9 @@ class MergeTextTest {
         for (int round = 0; round < 300; round++) {
             Merge merge = Merge.of(lines(random), lines(random), lines(random));
             MergeText text = MergeText.of(merge);
-            assertThat(text.chooseOpen(Resolution.MINE).text())
+            assertThat(text.resolveRemaining(Resolution.MINE).text())
                     .isEqualTo(new ResolvedMerge(merge.parts()).result(ResolvedMerge.Choice.MINE));
-            assertThat(text.chooseOpen(Resolution.THEIRS).text())
+            assertThat(text.resolveRemaining(Resolution.THEIRS).text())
                     .isEqualTo(new ResolvedMerge(merge.parts()).result(ResolvedMerge.Choice.THEIRS));
         }
     }
@@ -112,13 +114,14 @@ class MergeTextTest {
             int from = random.nextInt(text.text().length() + 1);
             int to = from + random.nextInt(Math.min(9, text.text().length() - from) + 1);
             String put = List.of("", "x", "y\n").get(random.nextInt(3));
-            text = text.typed(text.text().substring(0, from) + put + text.text().substring(to));
+            text = text.withEditedText(
+                    text.text().substring(0, from) + put + text.text().substring(to));
             if (round % 7 == 0) {
                 Resolution resolution = Resolution.values()[random.nextInt(Resolution.values().length)];
-                text = text.choose(random.nextInt(text.places().size()), resolution);
+                text = text.resolve(random.nextInt(text.ranges().size()), resolution);
             }
             int behind = 0;
-            for (MergeText.ConflictRange place : text.places()) {
+            for (MergeText.ConflictRange place : text.ranges()) {
                 assertThat(place.from()).isBetween(behind, place.to());
                 behind = place.to();
             }

@@ -145,7 +145,8 @@ class TextViewTest {
     @Test
     void matchHighlightStaysInPlaceAcrossRedraws(FxRobot robot) {
         show(robot, "aaaa found");
-        robot.interact(() -> view.find(new Spans.Builder(1).add(5, 10, 0).build(), 0));
+        robot.interact(
+                () -> view.highlightMatches(new Spans.Builder(1).add(5, 10, 0).build(), 0));
         for (int time = 0; time < 3; time++) {
             robot.interact(() -> {
                 view.requestLayout();
@@ -191,7 +192,7 @@ class TextViewTest {
         for (int current = 2; current > 0; current--) {
             int number = current;
             robot.interact(() -> {
-                view.find(found, number);
+                view.highlightMatches(found, number);
                 buffer.select(found.from(number), found.to(number));
                 view.layout();
             });

@@ -107,7 +107,7 @@ class FindViewModelTest {
     void reportsInvalidExpression() {
         buffer.show("a");
         model.open();
-        model.expressionProperty().set(true);
+        model.regexProperty().set(true);
         model.queryProperty().set("[");
         assertThat(model.findingsProperty().get().failure()).containsInstanceOf(TextSearch.Result.InvalidPattern.class);
         model.queryProperty().set("[a]");

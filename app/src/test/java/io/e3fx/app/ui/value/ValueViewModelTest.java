@@ -191,12 +191,12 @@ class ValueViewModelTest {
         model.buffer().change("ff 00 62 80");
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.buffer().change("ff 0");
-        assertThat(model.brokenProperty().get()).isTrue();
+        assertThat(model.invalidInputProperty().get()).isTrue();
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.InvalidInput.class);
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.showAs(Display.BASE64);
         assertThat(shown()).isEqualTo("/wBigA==");
-        assertThat(model.brokenProperty().get()).isFalse();
+        assertThat(model.invalidInputProperty().get()).isFalse();
         model.setEditable(false);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);

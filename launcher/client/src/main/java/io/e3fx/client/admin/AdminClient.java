@@ -61,7 +61,7 @@ public final class AdminClient implements AutoCloseable {
      * @throws RejectedException with HTTP status 409 if there is no leader or this member lags too far behind
      * @throws OutcomeUnknownException if it is unknown whether leadership was transferred
      */
-    public void lead() throws EtcdException, InterruptedException {
+    public void takeLeadership() throws EtcdException, InterruptedException {
         var _ = failover.execute(Request.of(Request.Method.POST, PATH + "leader"), Response::text);
     }
 
@@ -170,7 +170,7 @@ public final class AdminClient implements AutoCloseable {
                 "delayMillis",
                 fault.delay().isZero() ? "" : Long.toString(fault.delay().toMillis()),
                 "lastingMillis",
-                fault.kind().lasts() ? Long.toString(duration.toMillis()) : ""));
+                fault.kind().hasDuration() ? Long.toString(duration.toMillis()) : ""));
         query.values().removeIf(String::isEmpty);
         return execute(
                 new Request(Request.Method.POST, PATH + "faults", query, Optional.empty()),

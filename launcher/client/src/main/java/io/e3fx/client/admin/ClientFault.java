@@ -26,7 +26,7 @@ public record ClientFault(Kind kind, String prefix, Duration delay, String lease
         EXPIRE_LEASES;
 
         /** Whether the fault has a duration; otherwise it happens once. */
-        public boolean lasts() {
+        public boolean hasDuration() {
             return this != DISCONNECT && !destroysData();
         }
 

@@ -146,7 +146,7 @@ public record ClientReport(
         Bytes zero = Bytes.of("\0");
         Bytes key = Bytes.of(json.bytes("key"));
         Bytes end = Bytes.of(json.bytes("rangeEnd"));
-        String more = json.is("partial") ? " \u2026" : "";
+        String more = json.isTrue("partial") ? " \u2026" : "";
         if (end.isEmpty()) {
             return (key.isEmpty() ? "" : key) + more;
         }

@@ -22,9 +22,9 @@ public record MemberFault(Effect effect, Optional<String> peerId, Direction dire
         /**
          * Messages are delayed.
          *
-         * @param by from 1 ms to 1 min
+         * @param duration from 1 ms to 1 min
          */
-        record Delay(Duration by) implements Effect {}
+        record Delay(Duration duration) implements Effect {}
     }
 
     public enum Direction {

@@ -24,7 +24,7 @@ public record MemberFaults(
     }
 
     /** Whether there is neither a fault nor a clock shift. */
-    public boolean isNone() {
+    public boolean hasNoActiveFaults() {
         return faults.isEmpty() && clientFaults.isEmpty() && clockShift.isZero();
     }
 }

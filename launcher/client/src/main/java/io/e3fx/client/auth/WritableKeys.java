@@ -16,7 +16,7 @@ public interface WritableKeys {
         }
 
         @Override
-        public boolean containsAnyWith(Bytes prefix) {
+        public boolean containsAnyWithPrefix(Bytes prefix) {
             return true;
         }
     };
@@ -25,5 +25,5 @@ public interface WritableKeys {
     boolean contains(Key key);
 
     /** Whether any key with this prefix may be written, existing or not. */
-    boolean containsAnyWith(Bytes prefix);
+    boolean containsAnyWithPrefix(Bytes prefix);
 }

@@ -47,12 +47,12 @@ public final class Failover {
     public Failover(List<Endpoint> endpoints, Transport transport, ErrorDecoder errors) {
         this.errors = errors;
         this.transport = transport;
-        this.rotation = new EndpointRotation(endpoints, transport.writing());
+        this.rotation = new EndpointRotation(endpoints, transport.writeRule());
     }
 
     /** Sets the endpoints for later requests. */
-    public void use(List<Endpoint> others) {
-        rotation.use(others);
+    public void useEndpoints(List<Endpoint> others) {
+        rotation.useEndpoints(others);
     }
 
     /** The endpoints, in the order given. */

@@ -114,7 +114,7 @@ final class JdkChannel implements HttpChannel {
      * comes after the handshake, and its alert may be lost with the connection (RFC 8446 section 4.4.2.4).
      */
     private static String rejectionOverTls(HttpRequest request, Throwable cause) {
-        return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)
+        return "https".equals(request.uri().getScheme()) && FailureText.isConnectionClosed(cause)
                 ? "; the server may require a valid client certificate"
                 : "";
     }

@@ -95,7 +95,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
      * Whether this is a quorum check: a read that is sent only to verify that the member has a quorum and to get its
      * indexes.
      */
-    public boolean isConfirmation() {
+    public boolean isQuorumCheck() {
         return path.endsWith(Request.NO_KEY)
                 || (body.isPresent()
                         && body.get() instanceof Body.Json json

@@ -59,8 +59,8 @@ public final class Transport implements AutoCloseable {
         return options.cluster();
     }
 
-    WriteRule writing() {
-        return options.writing();
+    WriteRule writeRule() {
+        return options.writeRule();
     }
 
     /** Returns a v2 directory that the user may read, so that probe requests to it are not denied. */

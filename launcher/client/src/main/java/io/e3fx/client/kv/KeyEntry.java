@@ -43,15 +43,15 @@ public record KeyEntry(
     }
 
     /** Returns a guard that holds until this entry is modified or deleted. */
-    public Guard unchanged() {
+    public Guard unchangedGuard() {
         return Guard.modRevision(modRevision);
     }
 
     public Write deleteIfUnchanged() {
-        return new Write.Delete(key, unchanged());
+        return new Write.Delete(key, unchangedGuard());
     }
 
-    public KeyEntry at(Key other) {
+    public KeyEntry withKey(Key other) {
         return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
     }
 }

@@ -38,7 +38,7 @@ public interface KeyHistory {
     }
 
     /** The limit for the next read when the user asks to look further back. */
-    static long further(long maxRevisions) {
+    static long nextMaxRevisions(long maxRevisions) {
         return Math.clamp(2 * maxRevisions, DEFAULT_REVISIONS, Long.MAX_VALUE / 2);
     }
 
@@ -50,6 +50,6 @@ public interface KeyHistory {
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */
-    Coverage past(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
+    Coverage readChanges(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException;
 }

@@ -84,7 +84,7 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
         }
     }
 
-    public static Scan names(Bytes prefix, Bytes after) {
+    public static Scan keysOnly(Bytes prefix, Bytes after) {
         return new Scan(KeyRange.withPrefix(prefix), false, false, after);
     }
 

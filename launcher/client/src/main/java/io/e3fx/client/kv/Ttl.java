@@ -19,11 +19,11 @@ public sealed interface Ttl {
      * Returns this TTL in seconds; absent for no expiry or an existing lease. For {@code Unchanged}, returns the
      * remaining TTL, which is sent if the API cannot preserve a TTL.
      */
-    Optional<Seconds> time();
+    Optional<Seconds> toSeconds();
 
     record NoExpiry() implements Ttl {
         @Override
-        public Optional<Seconds> time() {
+        public Optional<Seconds> toSeconds() {
             return Optional.empty();
         }
     }
@@ -31,19 +31,19 @@ public sealed interface Ttl {
     /**
      * Preserves the current TTL. If the API cannot do that, the remaining TTL is sent instead.
      *
-     * @param left the remaining TTL; absent if the key does not expire
+     * @param remaining the remaining TTL; absent if the key does not expire
      */
-    record Unchanged(Optional<Seconds> left) implements Ttl {
+    record Unchanged(Optional<Seconds> remaining) implements Ttl {
         @Override
-        public Optional<Seconds> time() {
-            return left;
+        public Optional<Seconds> toSeconds() {
+            return remaining;
         }
     }
 
     /** Attaches the key to the existing v3 lease with this ID. */
     record OnLease(long lease) implements Ttl {
         @Override
-        public Optional<Seconds> time() {
+        public Optional<Seconds> toSeconds() {
             return Optional.empty();
         }
     }
@@ -51,7 +51,7 @@ public sealed interface Ttl {
     /** Reattaches a deleted key to its former lease, or sets no TTL if that lease no longer exists. */
     record FormerLease(long lease) implements Ttl {
         @Override
-        public Optional<Seconds> time() {
+        public Optional<Seconds> toSeconds() {
             return Optional.empty();
         }
     }
@@ -64,8 +64,8 @@ public sealed interface Ttl {
      */
     record Shared(long sourceLease, Ttl ttl) implements Ttl {
         @Override
-        public Optional<Seconds> time() {
-            return ttl.time();
+        public Optional<Seconds> toSeconds() {
+            return ttl.toSeconds();
         }
     }
 
@@ -82,7 +82,7 @@ public sealed interface Ttl {
         }
 
         @Override
-        public Optional<Seconds> time() {
+        public Optional<Seconds> toSeconds() {
             return Optional.of(this);
         }
     }

@@ -10,12 +10,12 @@ import java.util.Optional;
  * A TTL shared by several keys. The cluster deletes the keys when the lease expires. Immutable.
  *
  * @param id never 0
- * @param granted the full TTL, which restarts with each renewal
+ * @param grantedTtl the full TTL, which restarts with each renewal
  * @param expiration the expected expiry by the local clock; only the cluster expires a lease
  * @param keyCount the number of attached keys
  * @param keys the first {@link #MAX_KEYS} attached keys, in order
  */
-public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
+public record Lease(long id, Duration grantedTtl, Instant expiration, int keyCount, List<Key> keys) {
 
     /** The maximum number of attached keys that are listed. */
     public static final int MAX_KEYS = 1000;
@@ -25,7 +25,7 @@ public record Lease(long id, Duration granted, Instant expiration, int keyCount,
     }
 
     /** Formats an ID as etcdctl does, with 16 hexadecimal digits. */
-    public static String name(long id) {
+    public static String hexId(long id) {
         return String.format("%016x", id);
     }
 
@@ -35,7 +35,7 @@ public record Lease(long id, Duration granted, Instant expiration, int keyCount,
     }
 
     /** The ID as etcdctl writes it. */
-    public String name() {
-        return name(id);
+    public String hexId() {
+        return hexId(id);
     }
 }

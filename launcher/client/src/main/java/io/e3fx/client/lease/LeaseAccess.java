@@ -32,9 +32,9 @@ public interface LeaseAccess {
     /**
      * Grants a lease and returns its ID.
      *
-     * @param time the TTL in whole seconds; the cluster raises it to its minimum if necessary
+     * @param ttl the TTL in whole seconds; the cluster raises it to its minimum if necessary
      */
-    long grant(Duration time) throws EtcdException, InterruptedException;
+    long grant(Duration ttl) throws EtcdException, InterruptedException;
 
     /** Renews a lease and returns its full TTL; zero if the lease does not exist. */
     Duration renew(long id) throws EtcdException, InterruptedException;

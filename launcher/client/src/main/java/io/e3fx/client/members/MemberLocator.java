@@ -58,7 +58,7 @@ public final class MemberLocator {
         }
     }
 
-    private final EnteredAddresses access;
+    private final EnteredAddresses enteredAddresses;
     private final Scheduler scheduler;
     private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
@@ -77,13 +77,13 @@ public final class MemberLocator {
     private boolean hasFoundTwin;
 
     public MemberLocator(
-            EnteredAddresses access,
+            EnteredAddresses enteredAddresses,
             Scheduler scheduler,
             FanOut.Poll<Endpoint, Optional<Response>> prober,
             TwinCheck twins) {
         this.twins = twins;
-        this.admitted = new HashSet<>(access.mapped().values());
-        this.access = access;
+        this.admitted = new HashSet<>(enteredAddresses.mapped().values());
+        this.enteredAddresses = enteredAddresses;
         this.scheduler = scheduler;
         this.prober = prober;
     }
@@ -95,9 +95,14 @@ public final class MemberLocator {
     public Round locate(List<Member> members) throws InterruptedException {
         Map<Endpoint, Optional<Response>> responses = new HashMap<>();
         Round round = new Round(List.of(), responses);
-        probe(Stream.concat(access.endpoints().stream(), members.stream().flatMap(this::lastAddress)), responses);
-        access.endpoints().forEach(entered -> round.at(entered).ifPresent(found -> anchor(entered, found, members)));
-        Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
+        probe(
+                Stream.concat(
+                        enteredAddresses.endpoints().stream(), members.stream().flatMap(this::lastAddress)),
+                responses);
+        enteredAddresses
+                .endpoints()
+                .forEach(entered -> round.at(entered).ifPresent(found -> anchor(entered, found, members)));
+        Optional<Endpoint> reference = Stream.concat(enteredAddresses.endpoints().stream(), responses.keySet().stream())
                 .filter(trusted -> round.at(trusted).isPresent())
                 .findFirst();
         // Try no other address until a user-entered address has responded and shown which member is behind it.
@@ -126,7 +131,7 @@ public final class MemberLocator {
      * an address that a member also advertises.
      */
     private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
-        if (access.endpoints().stream().anyMatch(this::isAdvertised)) {
+        if (enteredAddresses.endpoints().stream().anyMatch(this::isAdvertised)) {
             return addresses.stream();
         }
         if (reference.isPresent()) {
@@ -205,16 +210,17 @@ public final class MemberLocator {
         // Use a shared address, such as a load balancer, only as a last resort: the next request may reach a different
         // member.
         Optional<Endpoint> found = candidates.find(round).or(() -> new Candidates(member, entered(member)).find(round));
-        Optional<Endpoint> address = found.or(() -> Stream.concat(lastAddress(member), access.endpoints().stream())
-                .filter(candidates.addresses()::contains)
-                .filter(silent -> round.at(silent).isEmpty())
-                .findFirst());
+        Optional<Endpoint> address =
+                found.or(() -> Stream.concat(lastAddress(member), enteredAddresses.endpoints().stream())
+                        .filter(candidates.addresses()::contains)
+                        .filter(silent -> round.at(silent).isEmpty())
+                        .findFirst());
         return new Location(member, address, found.flatMap(round::at), route(candidates, address));
     }
 
     private MemberRoute.Kind route(Candidates candidates, Optional<Endpoint> address) {
         List<Endpoint> advertised = advertised(candidates.member());
-        if (address.filter(access.endpoints()::contains).isPresent()) {
+        if (address.filter(enteredAddresses.endpoints()::contains).isPresent()) {
             return advertised.stream().anyMatch(url -> leadsTo(url, address.get()))
                     ? MemberRoute.Kind.ADVERTISED
                     : MemberRoute.Kind.ENTERED;
@@ -222,15 +228,18 @@ public final class MemberLocator {
         if (!candidates.addresses().isEmpty()) {
             return MemberRoute.Kind.ADVERTISED;
         }
-        return advertised.stream().anyMatch(access::allows) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
+        return advertised.stream().anyMatch(enteredAddresses::allows)
+                ? MemberRoute.Kind.AMBIGUOUS
+                : MemberRoute.Kind.UNSUPPORTED;
     }
 
     private boolean leadsTo(Endpoint url, Endpoint entered) {
-        return isDirect(url, entered) || entered.equals(access.mapped().get(url));
+        return isDirect(url, entered)
+                || entered.equals(enteredAddresses.mapped().get(url));
     }
 
     private List<Endpoint> entered(Member member) {
-        return access.endpoints().stream()
+        return enteredAddresses.endpoints().stream()
                 .filter(address -> Stream.ofNullable(anchors.get(address))
                         .anyMatch(anchor -> anchor.id().equals(member.id())))
                 .toList();
@@ -245,10 +254,10 @@ public final class MemberLocator {
         }
         List<Endpoint> urls = advertised(member);
         List<Endpoint> mapped = urls.stream()
-                .flatMap(url -> Stream.ofNullable(access.mapped().get(url)))
+                .flatMap(url -> Stream.ofNullable(enteredAddresses.mapped().get(url)))
                 .toList();
         return (mapped.isEmpty() ? urls.stream().flatMap(url -> resolve(url, member).stream()) : mapped.stream())
-                .filter(access::allows)
+                .filter(enteredAddresses::allows)
                 .filter(address -> !belongsToAnother(address, member, members))
                 .distinct()
                 .limit(MAX_URLS_PER_MEMBER)
@@ -256,7 +265,7 @@ public final class MemberLocator {
     }
 
     private Optional<Endpoint> resolve(Endpoint url, Member member) {
-        Optional<Endpoint> entered = access.endpoints().stream()
+        Optional<Endpoint> entered = enteredAddresses.endpoints().stream()
                 .filter(address -> Hosts.isSame(url, address))
                 .findFirst();
         if (entered.isPresent() || hasFoundTwin) {
@@ -265,7 +274,8 @@ public final class MemberLocator {
         if (!Hosts.isRelative(url.host())) {
             return Optional.of(url);
         }
-        Stream<Endpoint> sameMachine = access.endpoints().stream().filter(address -> isOnMachineOf(member, address));
+        Stream<Endpoint> sameMachine =
+                enteredAddresses.endpoints().stream().filter(address -> isOnMachineOf(member, address));
         return Hosts.isWildcard(url.host())
                 ? sameMachine.findFirst().map(address -> onHostOf(address, url))
                 : sameMachine

@@ -31,16 +31,16 @@ public final class MemberObserver {
     private static final int MAX_ENDPOINTS = 32;
 
     private final ClusterClient client;
-    private final EnteredAddresses access;
+    private final EnteredAddresses enteredAddresses;
     private final MemberLocator locator;
     private final UnresponsiveMembers silentMembers;
-    private List<Member> known = List.of();
+    private List<Member> knownMembers = List.of();
 
     public MemberObserver(
-            MemberPoller poller, EnteredAddresses access, TwinCheck twins, PeerConnections.Metrics metrics) {
+            MemberPoller poller, EnteredAddresses enteredAddresses, TwinCheck twins, PeerConnections.Metrics metrics) {
         this.client = poller.client();
-        this.access = access;
-        this.locator = new MemberLocator(access, poller.scheduler(), poller::poll, twins);
+        this.enteredAddresses = enteredAddresses;
+        this.locator = new MemberLocator(enteredAddresses, poller.scheduler(), poller::poll, twins);
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
     }
 
@@ -56,25 +56,25 @@ public final class MemberObserver {
      * Polls all members concurrently. Blocks.
      *
      * @param withIndexes completes a member's status response with any indexes that it lacks
-     * @param found receives each usable endpoint with the state of its member; the endpoints that the user entered come
+     * @param stateListener receives each usable endpoint with the state of its member; the endpoints that the user entered come
      *     first
      */
     public ObservedCluster poll(
             ExecutorService executor,
             FanOut.Poll<Response, Response> withIndexes,
-            Consumer<? super Map<Endpoint, ObservedState>> found)
+            Consumer<? super Map<Endpoint, ObservedState>> stateListener)
             throws InterruptedException {
         Optional<EtcdException> listFailure = Optional.empty();
         try {
-            known = client.members().value();
+            knownMembers = client.members().value();
         } catch (EtcdException failure) {
             listFailure = Optional.of(failure);
             if (failure.needsLogin()) {
                 // The state of the members is unknown, so clear the list instead of showing them as down.
-                known = List.of();
+                knownMembers = List.of();
             }
         }
-        Round round = locator.locate(known);
+        Round round = locator.locate(knownMembers);
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .toList();
@@ -85,7 +85,7 @@ public final class MemberObserver {
                         responding(location, withIndexes.of(location.response().orElseThrow()))));
         members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round));
         ObservedCluster view = new ObservedCluster(members, listFailure);
-        found.accept(observedStates(view, round));
+        stateListener.accept(observedStates(view, round));
         return view;
     }
 
@@ -93,7 +93,7 @@ public final class MemberObserver {
     private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
         Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
         Stream.concat(
-                        access.endpoints().stream(),
+                        enteredAddresses.endpoints().stream(),
                         round.locations().stream().flatMap(location -> location.address().stream()))
                 .distinct()
                 .limit(MAX_ENDPOINTS)

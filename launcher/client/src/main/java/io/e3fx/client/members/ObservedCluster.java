@@ -24,7 +24,7 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     public ObservedCluster {
         Optional<ObservedMember> leader = MemberPoller.leader(members);
         members = members.stream()
-                .map(member -> isCutOff(member, leader) ? member.with(ObservedState.ISOLATED) : member)
+                .map(member -> isPartitioned(member, leader) ? member.with(ObservedState.ISOLATED) : member)
                 .sorted(Comparator.comparing(ObservedMember::name).thenComparing(ObservedMember::id))
                 .toList();
     }
@@ -47,7 +47,7 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     }
 
     /** Whether there is a leader, but this member is not connected to it or is in an older term. */
-    private static boolean isCutOff(ObservedMember member, Optional<ObservedMember> leader) {
+    private static boolean isPartitioned(ObservedMember member, Optional<ObservedMember> leader) {
         if (leader.isEmpty() || !member.observedState().isUp()) {
             return false;
         }

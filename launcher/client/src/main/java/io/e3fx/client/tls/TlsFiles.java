@@ -239,7 +239,7 @@ public record TlsFiles(
         if (trustedCa.isPresent()) {
             trusted.addAll(certificates(trustedCa.get()));
         } else {
-            trusted.addAll(ofJava());
+            trusted.addAll(jdkTrustedCertificates());
             trusted.addAll(SystemTrustStore.certificates(OperatingSystem.current()));
         }
         KeyStore store = emptyStore();
@@ -249,7 +249,7 @@ public record TlsFiles(
         return factory(store).getTrustManagers();
     }
 
-    private static List<Certificate> ofJava() throws GeneralSecurityException {
+    private static List<Certificate> jdkTrustedCertificates() throws GeneralSecurityException {
         return Arrays.stream(factory(null).getTrustManagers())
                 .filter(X509TrustManager.class::isInstance)
                 .flatMap(one -> Arrays.stream(((X509TrustManager) one).getAcceptedIssuers()))

@@ -20,9 +20,9 @@ import javax.net.ssl.SSLSocket;
 /**
  * Reads a server's certificate in a TLS handshake, through the connection's tunnel if it has one. Thread-safe.
  *
- * @param limit the connect and read timeout
+ * @param timeout the connect and read timeout
  */
-public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration limit) {
+public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration timeout) {
 
     /**
      * How long to wait for a rejection of the client certificate before sending a request. A nearby server may already
@@ -30,11 +30,11 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
      */
     private static final int REJECTION_MILLIS = 150;
 
-    public static TlsHandshake of(ClientOptions options, Duration limit) {
+    public static TlsHandshake of(ClientOptions options, Duration timeout) {
         return new TlsHandshake(
                 options.tls(),
                 options.environment().network().map(Tunnel.class::cast).or(options::tunnel),
-                limit);
+                timeout);
     }
 
     /** Returns the server's certificate. Fails if the client or the server rejects the other's certificate. */
@@ -66,11 +66,11 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
     /** Opens a TCP connection, through the tunnel if there is one. */
     public Socket connect(Endpoint endpoint) throws IOException {
         if (tunnel.isPresent()) {
-            return tunnel.get().connect(endpoint, limit);
+            return tunnel.get().connect(endpoint, timeout);
         }
         Socket socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(limit.toMillis()));
+            socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(timeout.toMillis()));
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -85,7 +85,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
     }
 
     private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
-        int millis = Math.toIntExact(limit.toMillis());
+        int millis = Math.toIntExact(timeout.toMillis());
         String host = host(endpoint);
         int port = endpoint.port();
         try (Socket plain = connect(endpoint)) {

@@ -53,7 +53,10 @@ public final class FailureText {
                 e.getMessage() == null || e.getMessage().startsWith("Connection refused")
                         ? "connection refused"
                         : text(e);
-            default -> isCut(failure) ? "the connection was closed before the response was complete" : text(failure);
+            default ->
+                isConnectionClosed(failure)
+                        ? "the connection was closed before the response was complete"
+                        : text(failure);
         };
     }
 
@@ -82,7 +85,7 @@ public final class FailureText {
     }
 
     /** Whether the connection was closed before the response was complete. */
-    public static boolean isCut(Throwable failure) {
+    public static boolean isConnectionClosed(Throwable failure) {
         String message = text(failure);
         return failure instanceof EOFException
                 || failure instanceof ClosedChannelException

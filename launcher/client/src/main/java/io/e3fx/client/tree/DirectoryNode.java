@@ -32,7 +32,7 @@ public record DirectoryNode(
     }
 
     @Override
-    public DirectoryNode at(TreePath other) {
+    public DirectoryNode withPath(TreePath other) {
         return new DirectoryNode(other, expiration, ttl, modRevision, createRevision);
     }
 

@@ -22,7 +22,7 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
 
     @Override
     public Stream<TreePath> prefixes() {
-        return Stream.concat(stored(this).map(DirectoryNode::path), Subtree.super.prefixes());
+        return Stream.concat(storedDirectories(this).map(DirectoryNode::path), Subtree.super.prefixes());
     }
 
     private <T> Stream<T> nodes(Class<T> type) {
@@ -30,7 +30,7 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
     }
 
     /** Returns the subtree's explicitly stored directories, parents first. A v3 subtree has none. */
-    public static Stream<DirectoryNode> stored(Subtree subtree) {
+    public static Stream<DirectoryNode> storedDirectories(Subtree subtree) {
         return subtree instanceof DirectoryTree tree ? tree.nodes(DirectoryNode.class) : Stream.empty();
     }
 

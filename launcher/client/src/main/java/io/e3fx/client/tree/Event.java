@@ -61,12 +61,12 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         return new Event(type, label, after, before, revision);
     }
 
-    public Event at(long position) {
+    public Event withRevision(long position) {
         return new Event(type, label, node, prevNode, position);
     }
 
     /** Converts this event to one without tree paths; the inverse of {@link #of}. */
-    public WriteEvent flat() {
+    public WriteEvent toWriteEvent() {
         return new WriteEvent(type, label, node.stored(), prevNode.map(KeyNode::stored));
     }
 }

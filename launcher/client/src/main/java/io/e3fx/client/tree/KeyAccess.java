@@ -51,7 +51,7 @@ public interface KeyAccess extends KeyValues {
 
     /**
      * Returns the path of a key without sending a request. If this connection has listed or watched a directory with
-     * the key's name, the path denotes that directory's {@linkplain TreePath#own own key}, which the tree lists inside
+     * the key's name, the path denotes that directory's {@linkplain TreePath#asOwnKey own key}, which the tree lists inside
      * the directory.
      */
     TreePath locate(Key key);
@@ -61,13 +61,13 @@ public interface KeyAccess extends KeyValues {
      * the same name, in which case the tree lists the key inside that directory.
      */
     default TreePath findPath(Key key) throws EtcdException, InterruptedException {
-        TreePath path = locate(key).plain();
+        TreePath path = locate(key).asPlainPath();
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
                 // The web tool e3w marks a directory with a key. The tree shows that key as the directory itself, not
                 // inside it.
-                && !(findInTree(path.own()).orElse(null) instanceof DirectoryNode);
-        return isOwn ? path.own() : path;
+                && !(findInTree(path.asOwnKey()).orElse(null) instanceof DirectoryNode);
+        return isOwn ? path.asOwnKey() : path;
     }
 
     /** Returns a key for display, quoted according to this connection's separator. */

@@ -13,8 +13,8 @@ public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode 
      */
     static KeyNode of(TreePath path, Stored stored) {
         return stored instanceof DirectoryNode directory
-                ? directory.at(path)
-                : new KeyRow(path, ((KeyEntry) stored).at(path.key()));
+                ? directory.withPath(path)
+                : new KeyRow(path, ((KeyEntry) stored).withKey(path.key()));
     }
 
     TreePath path();
@@ -22,5 +22,5 @@ public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode 
     /** Returns the entry or directory that this node shows. */
     Stored stored();
 
-    KeyNode at(TreePath other);
+    KeyNode withPath(TreePath other);
 }

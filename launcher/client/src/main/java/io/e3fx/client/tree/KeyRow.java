@@ -28,7 +28,7 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
     }
 
     /**
-     * Creates the row for an entry. The path is never marked as a directory's {@linkplain TreePath#own own key} (a key
+     * Creates the row for an entry. The path is never marked as a directory's {@linkplain TreePath#asOwnKey own key} (a key
      * with the same name as the directory).
      */
     public static KeyRow of(KeyEntry entry, char separator) {
@@ -41,8 +41,8 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
     }
 
     @Override
-    public KeyRow at(TreePath other) {
-        return new KeyRow(other, entry.at(other.key()));
+    public KeyRow withPath(TreePath other) {
+        return new KeyRow(other, entry.withKey(other.key()));
     }
 
     @Override

@@ -10,15 +10,15 @@ import java.util.OptionalLong;
 
 /**
  * A place in the tree of prefixes. One {@link Key} can have several paths, which differ in {@code separator} or
- * {@code isOwn}. A directory is named like a key: {@code /a} holds the keys that begin with {@code /a/}. The root holds
+ * {@code isOwnKey}. A directory is named like a key: {@code /a} holds the keys that begin with {@code /a/}. The root holds
  * all keys, with or without a leading separator. Immutable.
  *
  * @param bytes the exact key; empty for the root, since no key is empty
  * @param separator where the tree splits the key; one of {@link #SEPARATORS}
- * @param isOwn whether this is a directory's "own key": a key with the same name as a directory, which the tree lists
+ * @param isOwnKey whether this is a directory's "own key": a key with the same name as a directory, which the tree lists
  *     inside that directory
  */
-public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Comparable<TreePath> {
+public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements Comparable<TreePath> {
 
     /** The default separator. The v2 API supports no other. */
     public static final char SLASH = '/';
@@ -37,7 +37,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
         }
         if (bytes.isEmpty()) {
             separator = SLASH;
-            isOwn = false;
+            isOwnKey = false;
         }
     }
 
@@ -107,18 +107,18 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
     }
 
     /** Returns this directory's own key: the key with the same name, which the tree lists inside the directory. */
-    public TreePath own() {
+    public TreePath asOwnKey() {
         return new TreePath(bytes, separator, true);
     }
 
-    /** Returns this path without its mark as a directory's own key; the inverse of {@link #own}. */
-    public TreePath plain() {
+    /** Returns this path without its mark as a directory's own key; the inverse of {@link #asOwnKey}. */
+    public TreePath asPlainPath() {
         return of(bytes, separator);
     }
 
     /** The directory that lists this key; the root is its own parent. */
     public TreePath parent() {
-        return of(isOwn ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);
+        return of(isOwnKey ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);
     }
 
     /** The directories above this key, from the root down. */
@@ -139,12 +139,12 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
      * Returns the direct child of {@code directory} on the path to this key. The directory must be an ancestor of this
      * key.
      */
-    public TreePath childOf(TreePath directory) {
+    public TreePath ancestorDirectlyBelow(TreePath directory) {
         int end = bytes.indexOf(separator, directory.bytes.size() + 1);
         if (end >= 0) {
             return of(bytes.slice(0, end), separator);
         }
-        return isOwn && !bytes.equals(directory.bytes) ? parent() : this;
+        return isOwnKey && !bytes.equals(directory.bytes) ? parent() : this;
     }
 
     /** Whether this key equals the given directory or lies below it. */
@@ -153,7 +153,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
             return true;
         }
         int end = directory.bytes.size();
-        return !directory.isOwn
+        return !directory.isOwnKey
                 && separator == directory.separator
                 && bytes.startsWith(directory.bytes)
                 && (bytes.size() == end || bytes.has(end, separator));
@@ -169,7 +169,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
      *
      * @param rootSeparator the separator of the target tree, used if the directory is the root
      */
-    public TreePath in(TreePath directory, char rootSeparator) {
+    public TreePath movedInto(TreePath directory, char rootSeparator) {
         if (!directory.isRoot()) {
             return of(directory.prefix().concat(name()), directory.separator);
         }
@@ -187,20 +187,21 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
             return this;
         }
         if (bytes.equals(source.bytes)) {
-            return target.isRoot() ? in(target, separator) : target.own();
+            return target.isRoot() ? movedInto(target, separator) : target.asOwnKey();
         }
         int start = source.bytes.size() + (bytes.has(source.bytes.size(), separator) ? 1 : 0);
         Bytes rest = bytes.slice(start, bytes.size());
         if (target.isRoot()) {
             Bytes front = Bytes.of(separator == SLASH || rest.isEmpty() ? String.valueOf(separator) : "");
-            return new TreePath(front.concat(rest), separator, isOwn);
+            return new TreePath(front.concat(rest), separator, isOwnKey);
         }
-        return new TreePath(target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwn);
+        return new TreePath(
+                target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwnKey);
     }
 
     /** Returns the label of this key in the tree, which is unique among its siblings. */
     public String label() {
-        if (isOwn) {
+        if (isOwnKey) {
             return "(" + parent().label() + ")";
         }
         Bytes name = bytes.lastIndexOf(separator) > 0 ? name() : bytes;
@@ -225,7 +226,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwn) implements Co
         if (order == 0) {
             order = Character.compare(separator, other.separator);
         }
-        return order != 0 ? order : Boolean.compare(isOwn, other.isOwn);
+        return order != 0 ? order : Boolean.compare(isOwnKey, other.isOwnKey);
     }
 
     /** The whole key for display, quoted if it could be mistaken for another one. */

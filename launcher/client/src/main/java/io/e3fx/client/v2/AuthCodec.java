@@ -15,7 +15,7 @@ final class AuthCodec {
     private AuthCodec() {}
 
     static boolean enabled(JsonObject json) {
-        return json.is("enabled");
+        return json.isTrue("enabled");
     }
 
     static List<User> users(JsonObject json) {

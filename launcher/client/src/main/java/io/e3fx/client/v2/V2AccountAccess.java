@@ -88,11 +88,11 @@ final class V2AccountAccess implements AccountAccess {
             }
             case AccountChange.SetPassword(var user) -> auth.changePassword(user.user(), user.password());
             case AccountChange.RemoveUser(String name) -> auth.removeUser(name);
-            case AccountChange.GrantRole(String user, String role) -> grant(user, role);
+            case AccountChange.GrantRole(String user, String role) -> grantRole(user, role);
             case AccountChange.RevokeRole(String user, String role) -> auth.revokeRoles(user, List.of(role));
             case AccountChange.AddRole(String name) -> auth.createRole(name);
             case AccountChange.RemoveRole(String name) -> auth.removeRole(name);
-            case AccountChange.GrantPermission(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.GrantPermission(String role, Permission permission) -> grantPermission(role, permission);
             case AccountChange.RevokePermission(String role, Permission permission) ->
                 auth.revoke(role, permission.access(), List.of(pattern(permission.keys())));
         };
@@ -111,7 +111,7 @@ final class V2AccountAccess implements AccountAccess {
         }
     }
 
-    private Reply<User> grant(String user, String role) throws EtcdException, InterruptedException {
+    private Reply<User> grantRole(String user, String role) throws EtcdException, InterruptedException {
         Reply<User> now = auth.user(user);
         return now.value().roles().contains(role) ? now : auth.grantRoles(user, List.of(role));
     }
@@ -120,7 +120,8 @@ final class V2AccountAccess implements AccountAccess {
      * Sets a role's permission. v2 grants are additive and fail for existing permissions, so only the difference is
      * sent.
      */
-    private Reply<AuthRole> allow(String name, Permission permission) throws EtcdException, InterruptedException {
+    private Reply<AuthRole> grantPermission(String name, Permission permission)
+            throws EtcdException, InterruptedException {
         String pattern = pattern(permission.keys());
         Reply<AuthRole> role = auth.role(name);
         boolean isRead = role.value().read().contains(pattern);

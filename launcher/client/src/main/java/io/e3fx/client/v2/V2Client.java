@@ -93,7 +93,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public void useEndpoints(List<Endpoint> endpoints) {
-        failover.use(endpoints);
+        failover.useEndpoints(endpoints);
     }
 
     /**
@@ -398,7 +398,7 @@ public final class V2Client implements ClusterClient {
     }
 
     private Reply<V2Response> write(Request request, Ttl ttl) throws EtcdException, InterruptedException {
-        return write(ttl.time()
+        return write(ttl.toSeconds()
                 .map(time -> request.form("ttl", Long.toString(time.seconds())))
                 .orElseGet(request::withForm));
     }

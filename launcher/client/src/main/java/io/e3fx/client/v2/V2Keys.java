@@ -158,7 +158,7 @@ final class V2Keys implements KeyAccess {
                             _ -> true,
                             () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
                             isRepeatable)
-                    .flat());
+                    .toWriteEvent());
         } catch (RejectedException rejected) {
             return conflict(write.key(), rejected.error()).orElseGet(() -> new WriteOutcome.Rejected(rejected));
         } catch (EtcdException failure) {

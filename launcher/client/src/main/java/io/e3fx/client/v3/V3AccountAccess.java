@@ -69,9 +69,10 @@ final class V3AccountAccess implements AccountAccess {
             if (!isAuthEnabled || !rejected.is(Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
-            return own();
+            return readOwnAccount();
         }
-        return new Accounts(isAuthEnabled, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
+        return new Accounts(
+                isAuthEnabled, Accounts.Scope.ALL, lookUpAll(users, this::user), lookUpAll(roles, this::role));
     }
 
     @Override
@@ -80,12 +81,12 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     /** Reads the current user's account and roles, which needs no special permission. */
-    private Accounts own() throws EtcdException, InterruptedException {
+    private Accounts readOwnAccount() throws EtcdException, InterruptedException {
         if (calls.credentials().isEmpty()) {
             return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
         }
         User user = user(calls.credentials().get().user());
-        return new Accounts(true, Accounts.Scope.OWN, List.of(user), each(user.roles(), this::role));
+        return new Accounts(true, Accounts.Scope.OWN, List.of(user), lookUpAll(user.roles(), this::role));
     }
 
     /**
@@ -130,7 +131,7 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     /** Reads several users or roles concurrently, because the API returns one at a time. */
-    private <T> List<T> each(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
+    private <T> List<T> lookUpAll(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(
                 MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
         try {
@@ -196,7 +197,7 @@ final class V3AccountAccess implements AccountAccess {
                 calls.call(
                         V3Method.DELETE_ROLE,
                         AuthRoleDeleteRequest.newBuilder().setRole(name).build());
-            case AccountChange.GrantPermission(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.GrantPermission(String role, Permission permission) -> grantPermission(role, permission);
             case AccountChange.RevokePermission(String role, Permission permission) ->
                 calls.call(
                         V3Method.REVOKE_PERMISSION,
@@ -208,7 +209,7 @@ final class V3AccountAccess implements AccountAccess {
         }
     }
 
-    private void allow(String role, Permission permission) throws EtcdException, InterruptedException {
+    private void grantPermission(String role, Permission permission) throws EtcdException, InterruptedException {
         calls.call(
                 V3Method.GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
@@ -241,7 +242,7 @@ final class V3AccountAccess implements AccountAccess {
             return new Keys.Key(Pairs.bytes(key));
         }
         ByteRange range = ByteRange.of(key, rangeEnd);
-        return range.equals(ByteRange.below(range.from()))
+        return range.equals(ByteRange.withPrefix(range.from()))
                 ? new Keys.Prefix(Pairs.bytes(range.from()))
                 : new Keys.Range(Pairs.bytes(range.from()), Pairs.bytes(range.end()));
     }
@@ -259,8 +260,8 @@ final class V3AccountAccess implements AccountAccess {
 
     private static ByteRange range(Keys keys) {
         return switch (keys) {
-            case Keys.Key(Bytes name) -> ByteRange.only(Pairs.bytes(name));
-            case Keys.Prefix(Bytes start) -> ByteRange.below(Pairs.bytes(start));
+            case Keys.Key(Bytes name) -> ByteRange.singleKey(Pairs.bytes(name));
+            case Keys.Prefix(Bytes start) -> ByteRange.withPrefix(Pairs.bytes(start));
             case Keys.Range(Bytes first, Bytes end) -> new ByteRange(Pairs.bytes(first), Pairs.bytes(end));
         };
     }

@@ -130,7 +130,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public void useEndpoints(List<Endpoint> endpoints) {
-        calls.rotation().use(endpoints);
+        calls.rotation().useEndpoints(endpoints);
     }
 
     @Override
@@ -140,7 +140,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public V3Tree keys() {
-        return tree.through(calls);
+        return tree.withCalls(calls);
     }
 
     /**
@@ -155,10 +155,10 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
-    public Coverage past(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
+    public Coverage readChanges(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException {
 
-        Reply<?> now = calls.call(V3Method.RANGE, calls.query());
+        Reply<?> now = calls.call(V3Method.RANGE, calls.probeRequest());
         // Read from the member that reported the current revision, because another one may lag.
         return new PastChanges(calls.via(now.endpoint()), key, now.etcdIndex().orElse(0), maxRevisions, sink)
                 .read(below.map(ByteRange::of));
@@ -166,7 +166,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return calls.call(V3Method.RANGE, calls.query()).map(_ -> true);
+        return calls.call(V3Method.RANGE, calls.probeRequest()).map(_ -> true);
     }
 
     /**
@@ -318,7 +318,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     public Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException {
         boolean isAll = range.equals(KeyRange.ALL);
         List<ByteRange> below = isAll ? List.of() : calls.readableOf(ByteRange.of(range));
-        RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
+        RangeRequest.Builder probe = calls.probeRequest().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
             probe.setKey(below.getFirst().key())
                     .setRangeEnd(below.getFirst().rangeEnd())

@@ -164,15 +164,15 @@ final class V3Maintenance implements Maintenance {
         try {
             return response.next();
         } catch (GrpcException rejection) {
-            throw broken(member, new IOException(rejection.text(), rejection));
+            throw unavailable(member, new IOException(rejection.text(), rejection));
         } catch (InterruptedIOException e) {
             throw EndpointRotation.interruption(e);
         } catch (IOException e) {
-            throw broken(member, e);
+            throw unavailable(member, e);
         }
     }
 
-    private static UnavailableException broken(Endpoint member, IOException failure) {
+    private static UnavailableException unavailable(Endpoint member, IOException failure) {
         return new UnavailableException(List.of(Attempt.of(member, failure)), failure);
     }
 }

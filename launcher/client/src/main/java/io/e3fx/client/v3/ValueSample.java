@@ -52,7 +52,7 @@ public final class ValueSample {
 
     /** Searches the values under a prefix, and stops at the first match. */
     public Outcome find(Bytes prefix, Predicate<Bytes> isWanted) throws EtcdException, InterruptedException {
-        calls.readableOf(ByteRange.below(Pairs.bytes(prefix)))
+        calls.readableOf(ByteRange.withPrefix(Pairs.bytes(prefix)))
                 .forEach(range -> unread.add(new Rest(range, prefix.size())));
         RangeReader reader = new RangeReader(calls, 0);
         long walkedKeys = 0;
@@ -86,14 +86,16 @@ public final class ValueSample {
         ByteRange remaining = rest.range().startingAt(ByteRange.after(last));
         int separator = Pairs.bytes(last).indexOf(calls.separator(), Math.max(1, rest.prefixBytes()));
         if (separator < 0) {
-            remaining.and(rest.range()).ifPresent(range -> unread.addLast(new Rest(range, rest.prefixBytes())));
+            remaining
+                    .intersection(rest.range())
+                    .ifPresent(range -> unread.addLast(new Rest(range, rest.prefixBytes())));
             return;
         }
-        ByteRange subdirectory = ByteRange.below(last.substring(0, separator + 1));
-        subdirectory.and(remaining).ifPresent(range -> unread.addLast(new Rest(range, separator + 1)));
+        ByteRange subdirectory = ByteRange.withPrefix(last.substring(0, separator + 1));
+        subdirectory.intersection(remaining).ifPresent(range -> unread.addLast(new Rest(range, separator + 1)));
         ByteRange.ALL
                 .startingAt(subdirectory.end())
-                .and(remaining)
+                .intersection(remaining)
                 .ifPresent(range -> unread.addFirst(new Rest(range, rest.prefixBytes())));
     }
 }

@@ -42,6 +42,6 @@ class KeyNodeTest {
                 new KeyEntry(Key.of("/b"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 2, 1);
         TreePath typed = TreePath.of("/a/.././b");
 
-        assertThat(KeyNode.of(typed, entry)).isEqualTo(new KeyRow(typed, entry.at(typed.key())));
+        assertThat(KeyNode.of(typed, entry)).isEqualTo(new KeyRow(typed, entry.withKey(typed.key())));
     }
 }

@@ -87,13 +87,13 @@ class TreePathTest {
             char separator = random.nextBoolean() ? '/' : ':';
             TreePath plain = TreePath.of(bytes, separator);
             assertThat(TreePath.parse(plain.toString(), separator)).isEqualTo(plain);
-            for (TreePath key : List.of(plain, plain.own())) {
+            for (TreePath key : List.of(plain, plain.asOwnKey())) {
                 assertThat(rows.computeIfAbsent(List.of(separator, key.parent(), key.label()), _ -> key))
                         .isEqualTo(key);
                 for (TreePath above : key.ancestors()) {
                     assertThat(key.isAtOrBelow(above)).isTrue();
                     assertThat(above.isAtOrBelow(key)).isFalse();
-                    assertThat(key.childOf(above).parent()).isEqualTo(above);
+                    assertThat(key.ancestorDirectlyBelow(above).parent()).isEqualTo(above);
                 }
             }
         }
@@ -109,7 +109,7 @@ class TreePathTest {
         ":, a:b, /, b"
     })
     void keyKeepsItsNameInAnotherDirectory(char separator, String key, String directory, String expected) {
-        assertThat(TreePath.parse(key, separator).in(TreePath.parse(directory, separator), separator))
+        assertThat(TreePath.parse(key, separator).movedInto(TreePath.parse(directory, separator), separator))
                 .isEqualTo(TreePath.parse(expected, separator));
     }
 
@@ -119,8 +119,8 @@ class TreePathTest {
         assertThat(TreePath.of("/a/b/c").moved(source, TreePath.of("x"))).isEqualTo(TreePath.of("x/b/c"));
         assertThat(TreePath.of("/a/b/c").moved(source, TreePath.parse("x:y", ':')))
                 .isEqualTo(TreePath.parse("x:y:b:c", ':'));
-        assertThat(source.own().moved(source, TreePath.of("/x")))
-                .isEqualTo(TreePath.of("/x").own());
+        assertThat(source.asOwnKey().moved(source, TreePath.of("/x")))
+                .isEqualTo(TreePath.of("/x").asOwnKey());
         assertThat(TreePath.of("/a/").moved(source, TreePath.of("/x"))).isEqualTo(TreePath.of("/x/"));
         assertThat(TreePath.of("/a/b").moved(source, TreePath.ROOT)).isEqualTo(TreePath.of("/b"));
         assertThat(TreePath.of("foo").moved(TreePath.ROOT, source)).isEqualTo(TreePath.of("/a/foo"));
@@ -130,7 +130,7 @@ class TreePathTest {
     @Test
     void allPathsOfAKeyHaveEqualKeys() {
         TreePath path = TreePath.of("/a:b");
-        assertThat(List.of(path, path.own(), TreePath.of(path.bytes(), ':')))
+        assertThat(List.of(path, path.asOwnKey(), TreePath.of(path.bytes(), ':')))
                 .doesNotHaveDuplicates()
                 .extracting(TreePath::key)
                 .containsOnly(Key.of("/a:b"));

@@ -72,13 +72,17 @@ class SnapshotClientTest {
     @Test
     void returnsAllChangesSinceCompaction() throws Exception {
         List<WriteEvent> events = new ArrayList<>();
-        Coverage coverage =
-                client.past(Key.of("/large"), Optional.of(TreePath.of("/large").range()), 100, events::add);
+        Coverage coverage = client.readChanges(
+                Key.of("/large"), Optional.of(TreePath.of("/large").range()), 100, events::add);
 
         assertThat(coverage).isEqualTo(new Coverage(4, 5, true, true));
         assertThat(events).hasSize(6);
         assertThat(events.getLast().label()).isEqualTo("delete");
-        assertThat(client.past(Key.of("/none"), Optional.of(TreePath.of("/none").range()), 100, events::add)
+        assertThat(client.readChanges(
+                                Key.of("/none"),
+                                Optional.of(TreePath.of("/none").range()),
+                                100,
+                                events::add)
                         .isConfirmed())
                 .isTrue();
     }

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param blocker why the item is blocked, if it is
  */
 public record PlanItem<S extends Stored>(
-        S source, Key target, TargetState place, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
+        S source, Key target, TargetState targetState, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
     public enum TargetState {
         /** The target does not exist. */
         FREE,
@@ -32,14 +32,14 @@ public record PlanItem<S extends Stored>(
         BLOCKED
     }
 
-    public PlanItem(S source, Key target, TargetState place) {
-        this(source, target, place, Optional.empty(), Optional.empty());
+    public PlanItem(S source, Key target, TargetState targetState) {
+        this(source, target, targetState, Optional.empty(), Optional.empty());
     }
 
     /** Returns the unblocked items whose target key is in {@code targets}. */
     public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
         return items.stream()
-                .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
+                .filter(item -> item.targetState() != TargetState.BLOCKED && targets.contains(item.target()))
                 .toList();
     }
 

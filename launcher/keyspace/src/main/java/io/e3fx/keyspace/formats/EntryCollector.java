@@ -48,7 +48,7 @@ final class EntryCollector {
         entries.add(entry);
     }
 
-    void lose(Loss loss, String name) {
+    void addLoss(Loss loss, String name) {
         losses.add(loss, name);
     }
 

@@ -72,7 +72,7 @@ final class EnvFile {
             entries.add(new FileEntry(name, value.strip()), line);
             return;
         }
-        int close = close(in, text, start.end(), line);
+        int close = findClosingQuote(in, text, start.end(), line);
         String rest = text.substring(close + 1).strip();
         if (!rest.isEmpty() && !rest.startsWith("#")) {
             throw new InvalidFileException(Fault.UNCLOSED, line);
@@ -81,12 +81,12 @@ final class EnvFile {
         entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
         // Warn that \n, \r and \t are ambiguous: most dotenv readers expand these escapes, but a shell does not.
         if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
-            entries.lose(Loss.ESCAPES, name);
+            entries.addLoss(Loss.ESCAPES, name);
         }
     }
 
     /** Returns the index of the quote that closes the one at {@code open}. */
-    private static int close(Reader in, StringBuilder lines, int open, int line)
+    private static int findClosingQuote(Reader in, StringBuilder lines, int open, int line)
             throws IOException, InvalidFileException {
         char quote = lines.charAt(open);
         for (int i = open + 1; i < lines.length() || (i < UserFiles.MAX_BYTES && appendLine(in, lines)); i++) {

@@ -42,11 +42,11 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
      * Writes to a temporary location next to the target and then renames it, so that a failure or an interruption
      * leaves the target unchanged. Only the current user can read the result.
      *
-     * @param place a file, which is replaced, or a folder, which must not exist
+     * @param path a file, which is replaced, or a folder, which must not exist
      * @param progress receives the number of keys so far
      */
-    public void write(Path place, IntConsumer progress) throws IOException {
-        Path target = place.toAbsolutePath();
+    public void write(Path path, IntConsumer progress) throws IOException {
+        Path target = path.toAbsolutePath();
         if (format == FileFormat.FOLDER) {
             writeFolder(target, progress);
             return;
@@ -87,9 +87,9 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
         }
     }
 
-    /** Writes the file's text, or the file names for a folder. Stops early once {@code isEnough} returns true. */
-    void write(Writer out, BooleanSupplier isEnough, IntConsumer progress) throws IOException {
-        Iterable<FileEntry> some = until(isEnough, progress);
+    /** Writes the file's text, or the file names for a folder. Stops early once {@code shouldStop} returns true. */
+    void write(Writer out, BooleanSupplier shouldStop, IntConsumer progress) throws IOException {
+        Iterable<FileEntry> some = until(shouldStop, progress);
         switch (format) {
             case NESTED_JSON -> JsonFile.writeNested(some, separator, out);
             case FLAT_JSON -> JsonFile.writeFlat(some, out);
@@ -106,14 +106,14 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
         }
     }
 
-    private Iterable<FileEntry> until(BooleanSupplier isEnough, IntConsumer progress) {
+    private Iterable<FileEntry> until(BooleanSupplier shouldStop, IntConsumer progress) {
         return () -> new Iterator<>() {
             private final Iterator<Spool.Item> items = entries.iterator();
             private int count;
 
             @Override
             public boolean hasNext() {
-                return !isEnough.getAsBoolean() && items.hasNext();
+                return !shouldStop.getAsBoolean() && items.hasNext();
             }
 
             @Override

@@ -22,7 +22,7 @@ public final class ExportAdapter {
     private final FileFormat format;
     private final char separator;
     private final String filler;
-    private final Pattern separated;
+    private final Pattern separatorPattern;
     private final Losses.Collector losses;
 
     /**
@@ -44,16 +44,16 @@ public final class ExportAdapter {
         this.format = format;
         this.separator = separator;
         this.filler = String.valueOf(UniqueNames.filler(format, separator));
-        this.separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
+        this.separatorPattern = Pattern.compile(Pattern.quote(String.valueOf(separator)));
         this.losses = new Losses.Collector(losses);
     }
 
     /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
-    public static Export fit(ExportSource source, FileFormat format, char separator) {
+    public static Export adapt(ExportSource source, FileFormat format, char separator) {
         Spool entries = new Spool();
         try {
             ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
-            fitting.fit(source, entries);
+            fitting.adapt(source, entries);
             return new Export(format, separator, entries, fitting.count, fitting.losses.losses());
         } catch (RuntimeException e) {
             entries.close();
@@ -64,23 +64,23 @@ public final class ExportAdapter {
     /**
      * Adapts the keys to the most readable format that neither skips nor renames a key. The caller closes the result.
      */
-    public static Export fitEveryKey(ExportSource source, char separator) {
-        return fitEveryKey(source, separator, FileFormat.CSV);
+    public static Export adaptKeepingAllKeys(ExportSource source, char separator) {
+        return adaptKeepingAllKeys(source, separator, FileFormat.CSV);
     }
 
     /** Tries nested JSON, then the given format, then etcdctl's JSON. */
-    public static Export fitEveryKey(ExportSource source, char separator, FileFormat second) {
-        for (FileFormat format : List.of(FileFormat.NESTED_JSON, second)) {
-            Export export = fit(source, format, separator);
+    public static Export adaptKeepingAllKeys(ExportSource source, char separator, FileFormat fallback) {
+        for (FileFormat format : List.of(FileFormat.NESTED_JSON, fallback)) {
+            Export export = adapt(source, format, separator);
             if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
                 return export;
             }
             export.close();
         }
-        return fit(source, FileFormat.ETCDCTL, separator);
+        return adapt(source, FileFormat.ETCDCTL, separator);
     }
 
-    private void fit(ExportSource source, Spool entries) {
+    private void adapt(ExportSource source, Spool entries) {
         Naming naming = format == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
         try (UniqueNames names = new UniqueNames(format, separator)) {
             source.forEach(naming, entry -> claim(entry, names), key -> losses.add(Loss.OWN_VALUE, key.toString()));
@@ -90,7 +90,7 @@ public final class ExportAdapter {
     }
 
     private void claim(FileEntry entry, UniqueNames names) {
-        if (!isPossible(entry)) {
+        if (!isRepresentable(entry)) {
             losses.add(Loss.BYTES, entry.name().toString());
         } else if (entry.name().isText()) {
             String name = name(entry);
@@ -99,7 +99,7 @@ public final class ExportAdapter {
     }
 
     private void add(FileEntry entry, UniqueNames names, Spool entries) {
-        if (!isPossible(entry)) {
+        if (!isRepresentable(entry)) {
             return;
         }
         Bytes name = entry.name();
@@ -117,10 +117,10 @@ public final class ExportAdapter {
         if (entry.ttl().isPresent() && !format.supportsTtl()) {
             losses.add(Loss.TTL, entry.name().toString());
         }
-        entries.add(order(name.text()), count++, entry.withName(name));
+        entries.add(sortKey(name.text()), count++, entry.withName(name));
     }
 
-    private boolean isPossible(FileEntry entry) {
+    private boolean isRepresentable(FileEntry entry) {
         boolean isValuePossible = format.supportsBinary()
                 || (entry.value().isText()
                         && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0));
@@ -135,7 +135,7 @@ public final class ExportAdapter {
         return switch (format) {
             case ENV -> EnvFile.variable(name);
             case FOLDER -> {
-                String path = separated
+                String path = separatorPattern
                         .splitAsStream(name)
                         .map(part -> UserFiles.fileName(part).replace(String.valueOf(separator), filler))
                         .collect(Collectors.joining(String.valueOf(separator)));
@@ -145,9 +145,9 @@ public final class ExportAdapter {
         };
     }
 
-    private Bytes order(String name) {
+    private Bytes sortKey(String name) {
         return switch (format) {
-            case NESTED_JSON, YAML -> nestedOrder(name);
+            case NESTED_JSON, YAML -> nestedSortKey(name);
             case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
             case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER -> Bytes.EMPTY;
         };
@@ -156,8 +156,8 @@ public final class ExportAdapter {
     /**
      * Returns a sort key that keeps each directory's entries together, with directories in order of first appearance.
      */
-    private Bytes nestedOrder(String name) {
-        String[] names = separated.split(name, -1);
+    private Bytes nestedSortKey(String name) {
+        String[] names = separatorPattern.split(name, -1);
         ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);
         for (int depth = 0; depth < names.length - 1; depth++) {
             if (depth == levels.size() || !levels.get(depth).name().equals(names[depth])) {

@@ -104,8 +104,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         isOneKey = key.equals(selection.getFirst());
         haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
         spool.add(
-                arrivesInKeyOrder ? order(key) : Bytes.EMPTY,
-                count + (key.isOwn() ? OWN_RANK : 0),
+                arrivesInKeyOrder ? sortKey(key) : Bytes.EMPTY,
+                count + (key.isOwnKey() ? OWN_RANK : 0),
                 new FileEntry(key.bytes(), value, node.remainingTtl()));
         progress.accept(++count);
     }
@@ -114,7 +114,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * Returns the sort key that puts the key's directory in export order: parents first, then sibling directories from
      * last to first. The prefix bytes are inverted to reverse the siblings.
      */
-    private Bytes order(TreePath key) {
+    private Bytes sortKey(TreePath key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
             selected++;
         }
@@ -182,7 +182,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     private TreePath commonDirectory() {
-        TreePath directory = selection.getFirst().plain().parent();
+        TreePath directory = selection.getFirst().asPlainPath().parent();
         for (TreePath key : selection) {
             while (!key.isAtOrBelow(directory)) {
                 directory = directory.parent();

@@ -128,14 +128,14 @@ final class JsonFile {
                     readValue(in, child, separator, entries);
                 }
                 if (isEmpty) {
-                    entries.lose(Loss.EMPTY_DIRECTORY, name);
+                    entries.addLoss(Loss.EMPTY_DIRECTORY, name);
                 }
             }
             case START_ARRAY -> {
                 in.skipChildren();
-                entries.lose(Loss.LIST, name);
+                entries.addLoss(Loss.LIST, name);
             }
-            case VALUE_NULL -> entries.lose(Loss.NO_VALUE, name);
+            case VALUE_NULL -> entries.addLoss(Loss.NO_VALUE, name);
             default -> entries.add(new FileEntry(name, in.getString()), line(in));
         }
     }
@@ -177,7 +177,7 @@ final class JsonFile {
         }
         entries.add(new FileEntry(key, value), line);
         if (hasLease) {
-            entries.lose(Loss.TTL, key.toString());
+            entries.addLoss(Loss.TTL, key.toString());
         }
     }
 

@@ -21,21 +21,21 @@ public final class KeyFiles {
     private KeyFiles() {}
 
     /** Reads a file, or all files in a folder. */
-    public static FileContents read(Path place, char separator) throws InvalidFileException {
+    public static FileContents read(Path path, char separator) throws InvalidFileException {
         EntryCollector entries = new EntryCollector(Optional.empty());
-        read(place, separator, entries);
+        read(path, separator, entries);
         return entries.contents();
     }
 
-    static void read(Path place, char separator, EntryCollector entries) throws InvalidFileException {
-        if (Files.isDirectory(place)) {
-            readFolder(place, "", separator, entries);
-        } else if (entries.isBounded() || !Files.isRegularFile(place)) {
+    static void read(Path path, char separator, EntryCollector entries) throws InvalidFileException {
+        if (Files.isDirectory(path)) {
+            readFolder(path, "", separator, entries);
+        } else if (entries.isBounded() || !Files.isRegularFile(path)) {
             // Buffer the content: this enforces the size limit, and a pipe can be read only once.
-            byte[] bytes = UserFiles.bytes(place);
-            read(place, () -> new ByteArrayInputStream(bytes), separator, entries);
+            byte[] bytes = UserFiles.bytes(path);
+            read(path, () -> new ByteArrayInputStream(bytes), separator, entries);
         } else {
-            read(place, () -> Files.newInputStream(place), separator, entries);
+            read(path, () -> Files.newInputStream(path), separator, entries);
         }
     }
 
@@ -87,15 +87,15 @@ public final class KeyFiles {
         return text;
     }
 
-    private static void readFolder(Path folder, String above, char separator, EntryCollector entries)
+    private static void readFolder(Path folder, String prefix, char separator, EntryCollector entries)
             throws InvalidFileException {
-        if (above.chars().filter(c -> c == separator).count() > Formats.MAX_DEPTH) {
+        if (prefix.chars().filter(c -> c == separator).count() > Formats.MAX_DEPTH) {
             throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
         for (Path file : list(folder, entries.isBounded() ? 2 * FileLimits.MAX_KEYS : Integer.MAX_VALUE)) {
-            String name = above + file.getFileName();
+            String name = prefix + file.getFileName();
             if (UserFiles.isMetadata(file.getFileName().toString())) {
-                entries.lose(Loss.METADATA, name);
+                entries.addLoss(Loss.METADATA, name);
             } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
                 readFolder(file, name + separator, separator, entries);
             } else {

@@ -52,7 +52,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      */
     public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE
-                ? beforeWholeKeys(contents.entries()::stream, prefix, top)
+                ? prefixForWholeKeys(contents.entries()::stream, prefix, top)
                 : prefix;
         Losses.Collector losses = new Losses.Collector();
         List<KeyRow> keys = new ArrayList<>();
@@ -70,8 +70,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 keys.add(new KeyRow(path, entry(path.key(), entry, now)));
             }
         }
-        keys.replaceAll(
-                key -> directories.contains(key.path()) ? key.at(key.path().own()) : key);
+        keys.replaceAll(key ->
+                directories.contains(key.path()) ? key.withPath(key.path().asOwnKey()) : key);
         return new Wanted(Subtree.of(keys), mayOmit(contents, start, top), losses.losses());
     }
 
@@ -96,15 +96,15 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * Returns the prefix to prepend to a file's absolute keys. If all keys are already in the directory {@code top},
      * they keep their names. Otherwise the prefix moves them into {@code top}, without doubling the separator.
      */
-    Bytes beforeWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
+    Bytes prefixForWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
         boolean areInside = top.isRoot()
                 || entries.get()
                         .allMatch(entry -> TreePath.of(entry.name(), separator).isAtOrBelow(top));
-        return areInside ? Bytes.EMPTY : undoubled(entries.get(), prefix);
+        return areInside ? Bytes.EMPTY : withoutDoubledSeparator(entries.get(), prefix);
     }
 
     /** Removes the prefix's trailing separator if every entry's name starts with a separator. */
-    Bytes undoubled(Stream<FileEntry> entries, Bytes prefix) {
+    Bytes withoutDoubledSeparator(Stream<FileEntry> entries, Bytes prefix) {
         return !prefix.isEmpty() && entries.allMatch(entry -> entry.name().indexOf(separator, 0) == 0)
                 ? prefix.slice(0, prefix.size() - 1)
                 : prefix;

@@ -31,7 +31,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         return counts.getOrDefault(loss, 0);
     }
 
-    public Losses and(Losses others) {
+    public Losses plus(Losses others) {
         Collector all = new Collector(this);
         all.addAll(others);
         return all.losses();

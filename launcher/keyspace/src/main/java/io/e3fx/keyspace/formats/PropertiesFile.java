@@ -94,10 +94,10 @@ final class PropertiesFile {
         for (String name : loaded.stringPropertyNames()) {
             entries.add(new FileEntry(name, loaded.getProperty(name, "")), line);
             if (QUOTED.matcher(loaded.getProperty(name, "")).matches() && entry.charAt(entry.length() - 3) != '\\') {
-                entries.lose(Loss.QUOTES, name);
+                entries.addLoss(Loss.QUOTES, name);
             }
             if (WINDOWS_PATH.matcher(entry).find()) {
-                entries.lose(Loss.ESCAPES, name);
+                entries.addLoss(Loss.ESCAPES, name);
             }
         }
     }

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 
-    /** Items are sorted by {@code order}, then by {@code rank}. */
-    record Item(Bytes order, long rank, FileEntry entry) {}
+    /** Items are sorted by {@code sortKey}, then by {@code rank}. */
+    record Item(Bytes sortKey, long rank, FileEntry entry) {}
 
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
     private static final int ITEM_OVERHEAD_BYTES = 200;
     private static final long NO_TTL = -1;
     private static final Comparator<Item> ORDER =
-            Comparator.comparing(Item::order).thenComparingLong(Item::rank);
+            Comparator.comparing(Item::sortKey).thenComparingLong(Item::rank);
 
     private record Run(long offset, int count) {}
 
@@ -52,10 +52,10 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 
     private @Nullable Path undeleted;
 
-    synchronized void add(Bytes order, long rank, FileEntry entry) {
-        buffer.add(new Item(order, rank, entry));
+    synchronized void add(Bytes sortKey, long rank, FileEntry entry) {
+        buffer.add(new Item(sortKey, rank, entry));
         bufferedBytes += ITEM_OVERHEAD_BYTES
-                + order.size()
+                + sortKey.size()
                 + entry.name().size()
                 + entry.value().size();
         if (bufferedBytes > MAX_BUFFERED_BYTES) {
@@ -75,7 +75,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         // Do not close this stream, because that would close the file.
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(target.getFD())));
         for (Item item : buffer) {
-            write(out, item.order());
+            write(out, item.sortKey());
             out.writeLong(item.rank());
             write(out, item.entry().name());
             write(out, item.entry().value());
@@ -134,7 +134,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 
     private static final class Merge implements Iterator<Item> {
         private final PriorityQueue<Cursor> cursors = new PriorityQueue<>(
-                Comparator.comparing((Cursor cursor) -> cursor.order).thenComparingLong(cursor -> cursor.rank));
+                Comparator.comparing((Cursor cursor) -> cursor.sortKey).thenComparingLong(cursor -> cursor.rank));
 
         Merge(RandomAccessFile file, List<Run> runs) throws IOException {
             for (Run run : runs) {
@@ -151,7 +151,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         public Item next() {
             Cursor cursor = cursors.remove();
             try {
-                Item item = new Item(cursor.order, cursor.rank, cursor.entry());
+                Item item = new Item(cursor.sortKey, cursor.rank, cursor.entry());
                 advance(cursor);
                 return item;
             } catch (IOException e) {
@@ -161,7 +161,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 
         private void advance(Cursor cursor) throws IOException {
             if (cursor.remaining-- > 0) {
-                cursor.order = cursor.bytes();
+                cursor.sortKey = cursor.bytes();
                 cursor.rank = cursor.in.readLong();
                 cursors.add(cursor);
             }
@@ -172,7 +172,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     private static final class Cursor {
         private final DataInputStream in;
         private int remaining;
-        private Bytes order = Bytes.EMPTY;
+        private Bytes sortKey = Bytes.EMPTY;
         private long rank;
 
         Cursor(RandomAccessFile file, Run run) {

@@ -31,25 +31,25 @@ public final class SpooledFile implements AutoCloseable {
     private final Losses losses;
 
     /** Reads a file or a folder whose names are absolute keys. Blocks. */
-    public SpooledFile(Path place) throws InvalidFileException {
-        this(place, "", TreePath.SLASH);
+    public SpooledFile(Path path) throws InvalidFileException {
+        this(path, "", TreePath.SLASH);
     }
 
     /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
-    public SpooledFile(Path place, String directory, char separator) throws InvalidFileException {
+    public SpooledFile(Path path, String directory, char separator) throws InvalidFileException {
         this.separator = separator;
         KeyNaming naming = new KeyNaming(false, separator);
         Bytes prefix = naming.prefix(directory);
         EntryCollector found = new EntryCollector(Optional.of(spool));
         try {
-            read(place, found);
+            read(path, found);
             start = found.contents().naming() == FileContents.Naming.WHOLE
-                    ? naming.beforeWholeKeys(this::entries, prefix, naming.top(prefix))
-                    : naming.undoubled(entries(), prefix);
+                    ? naming.prefixForWholeKeys(this::entries, prefix, naming.top(prefix))
+                    : naming.withoutDoubledSeparator(entries(), prefix);
             checkNames(found);
         } catch (UncheckedIOException e) {
             close();
-            throw new InvalidFileException(Fault.UNREADABLE, place, String.valueOf(e.getMessage()));
+            throw new InvalidFileException(Fault.UNREADABLE, path, String.valueOf(e.getMessage()));
         } catch (InvalidFileException e) {
             close();
             throw e;
@@ -57,20 +57,20 @@ public final class SpooledFile implements AutoCloseable {
         losses = found.contents().losses();
     }
 
-    private void read(Path place, EntryCollector found) throws InvalidFileException {
-        List<Long> before = version(place.toFile());
+    private void read(Path path, EntryCollector found) throws InvalidFileException {
+        List<Long> before = version(path.toFile());
         try {
-            KeyFiles.read(place, separator, found);
+            KeyFiles.read(path, separator, found);
         } catch (InvalidFileException | RuntimeException e) {
             // If the file changed while it was being read, report that instead. A parser may fail in any way on text
             // that has changed since validation.
-            if (version(place.toFile()).equals(before)) {
+            if (version(path.toFile()).equals(before)) {
                 throw e;
             }
-            throw new InvalidFileException(Fault.MODIFIED, place);
+            throw new InvalidFileException(Fault.MODIFIED, path);
         }
-        if (!version(place.toFile()).equals(before)) {
-            throw new InvalidFileException(Fault.MODIFIED, place);
+        if (!version(path.toFile()).equals(before)) {
+            throw new InvalidFileException(Fault.MODIFIED, path);
         }
     }
 
@@ -81,16 +81,17 @@ public final class SpooledFile implements AutoCloseable {
     private void checkNames(EntryCollector found) throws InvalidFileException {
         Bytes previous = null;
         for (Spool.Item item : spool) {
-            if (item.order().equals(previous)) {
-                throw new InvalidFileException(Fault.DUPLICATE_KEY, item.order().toString(), (int) item.rank());
+            if (item.sortKey().equals(previous)) {
+                throw new InvalidFileException(
+                        Fault.DUPLICATE_KEY, item.sortKey().toString(), (int) item.rank());
             }
-            previous = item.order();
+            previous = item.sortKey();
             if (previous.isEmpty() && start.isEmpty()) {
-                found.lose(Loss.NAME, previous.toString());
+                found.addLoss(Loss.NAME, previous.toString());
             }
         }
         if (previous == null) {
-            found.lose(Loss.NO_KEYS, "");
+            found.addLoss(Loss.NO_KEYS, "");
         }
     }
 

@@ -97,8 +97,8 @@ final class UniqueNames implements AutoCloseable {
         BitSet directories = new BitSet();
         BitSet taken = new BitSet();
         for (Spool.Item claim : claims) {
-            if (!claim.order().equals(stem)) {
-                stem = claim.order();
+            if (!claim.sortKey().equals(stem)) {
+                stem = claim.sortKey();
                 directories.clear();
                 taken.clear();
             }

@@ -38,7 +38,7 @@ final class YamlFile {
      */
     private static final Pattern LINE = Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
 
-    private static final DumpSettings DUMPED = DumpSettings.builder()
+    private static final DumpSettings DUMP_SETTINGS = DumpSettings.builder()
             .setWidth(Integer.MAX_VALUE / 2)
             .setSplitLines(false)
             .setMaxSimpleKeyLength(1024)
@@ -47,7 +47,7 @@ final class YamlFile {
     private YamlFile() {}
 
     static void write(Iterable<FileEntry> entries, char separator, Writer text) {
-        Emitter out = new Emitter(DUMPED, new StreamDataWriter() {
+        Emitter out = new Emitter(DUMP_SETTINGS, new StreamDataWriter() {
             @Override
             public void write(String part) {
                 write(part, 0, part.length());

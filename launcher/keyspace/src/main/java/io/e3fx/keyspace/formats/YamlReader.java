@@ -135,7 +135,7 @@ final class YamlReader {
                 continue;
             }
             if (parser.checkEvent(Event.ID.MappingEnd)) {
-                entries.lose(Loss.EMPTY_DIRECTORY, prefix + key.getValue());
+                entries.addLoss(Loss.EMPTY_DIRECTORY, prefix + key.getValue());
             }
             stream(prefix + key.getValue() + separator, depth + 1);
         }
@@ -166,15 +166,15 @@ final class YamlReader {
     private void read(Member member, String prefix, int depth) throws InvalidFileException {
         String name = prefix + member.name();
         switch (member.value()) {
-            case MappingNode inside when inside.getValue().isEmpty() -> entries.lose(Loss.EMPTY_DIRECTORY, name);
+            case MappingNode inside when inside.getValue().isEmpty() -> entries.addLoss(Loss.EMPTY_DIRECTORY, name);
             case MappingNode inside -> read(inside, name + separator, depth + 1);
-            case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, name);
+            case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.addLoss(Loss.NO_VALUE, name);
             case ScalarNode value
             when value.getTag().equals(Tag.BINARY) ->
                 entries.add(
                         new FileEntry(Bytes.of(name), JsonFile.base64(value.getValue(), member.line())), member.line());
             case ScalarNode value -> entries.add(new FileEntry(name, value.getValue()), member.line());
-            default -> entries.lose(Loss.LIST, name);
+            default -> entries.addLoss(Loss.LIST, name);
         }
     }
 

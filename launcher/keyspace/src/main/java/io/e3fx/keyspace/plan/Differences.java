@@ -72,7 +72,7 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
     }
 
     private static KeyDifference difference(PlanItem<KeyEntry> item) {
-        Kind kind = switch (item.place()) {
+        Kind kind = switch (item.targetState()) {
             case FREE, MERGED -> Kind.NEW;
             case SAME -> Kind.SAME;
             case TAKEN -> Kind.CHANGED;
@@ -84,7 +84,7 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
     }
 
     /** Returns the plan that applies the differences of the given keys. */
-    public Plan runFor(Set<Key> keys) {
+    public Plan planFor(Set<Key> keys) {
         return plan.only(
                 keys,
                 onlyInTarget.stream().filter(node -> keys.contains(node.key())).toList());

@@ -10,12 +10,12 @@ import java.util.Optional;
  * The difference between the current and the desired state of a key. Immutable.
  *
  * @param key the key at the destination
- * @param here the current entry; for {@code SAME}, the wanted entry
+ * @param current the current entry; for {@code SAME}, the wanted entry
  * @param wanted the desired state
  * @param blocker why the key is blocked, if it is
  */
 public record KeyDifference(
-        Key key, Kind kind, Optional<KeyEntry> here, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
+        Key key, Kind kind, Optional<KeyEntry> current, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
 
     public enum Kind {
         /** The key exists only at the source. */

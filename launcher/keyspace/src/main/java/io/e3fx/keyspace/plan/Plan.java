@@ -141,7 +141,7 @@ public record Plan(
      */
     List<KeyEntry> unlisted(List<KeyEntry> destination) {
         Set<Key> listed = Stream.concat(
-                        puts().stream(), targets.items().filter(item -> item.place() == TargetState.BLOCKED))
+                        puts().stream(), targets.items().filter(item -> item.targetState() == TargetState.BLOCKED))
                 .map(PlanItem::target)
                 .collect(Collectors.toSet());
         return destination.stream().filter(key -> !listed.contains(key.key())).toList();
@@ -166,14 +166,14 @@ public record Plan(
             return KeyTally.NONE;
         }
         int updated = onExisting == OnExisting.OVERWRITE ? count(TargetState.TAKEN) : 0;
-        int created = countPuts(item -> item.place() == TargetState.FREE);
+        int created = countPuts(item -> item.targetState() == TargetState.FREE);
         KeyTally keys = kind == Kind.MOVE
-                ? KeyTally.of(Effect.MOVE, created + updated).and(KeyTally.of(Effect.REPLACE, updated))
-                : KeyTally.of(Effect.CREATE, created).and(KeyTally.of(Effect.UPDATE, updated));
+                ? KeyTally.of(Effect.MOVE, created + updated).plus(KeyTally.of(Effect.REPLACE, updated))
+                : KeyTally.of(Effect.CREATE, created).plus(KeyTally.of(Effect.UPDATE, updated));
         KeyTally deleted = deleteCount.orElse(null) instanceof DeleteCount.Exact exact && exact.keys() > 0
                 ? KeyTally.of(Effect.DELETE, exact.keys())
                 : KeyTally.of(deletes, Map.of());
-        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).and(deleted);
+        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deleted);
     }
 
     /** Counts the imported keys whose lease does not exist in this cluster. They get a TTL that no client renews. */
@@ -190,7 +190,7 @@ public record Plan(
     /** Returns the lease IDs of the leased keys that would be written. */
     static Stream<Long> writtenLeases(List<PlanItem<KeyEntry>> puts) {
         return puts.stream()
-                .filter(item -> item.place() == TargetState.FREE || item.place() == TargetState.TAKEN)
+                .filter(item -> item.targetState() == TargetState.FREE || item.targetState() == TargetState.TAKEN)
                 .map(item -> item.source().lease())
                 .filter(lease -> lease != 0);
     }
@@ -211,8 +211,8 @@ public record Plan(
     }
 
     /** Counts the items whose target is in this state. */
-    public int count(TargetState place) {
-        return (int) targets.items().filter(item -> item.place() == place).count();
+    public int count(TargetState state) {
+        return (int) targets.items().filter(item -> item.targetState() == state).count();
     }
 
     private int countPuts(Predicate<PlanItem<KeyEntry>> filter) {
@@ -226,7 +226,7 @@ public record Plan(
     /**
      * Returns the source keys whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD.
      */
-    public List<Key> corrupt() {
+    public List<Key> keysWithLostBytes() {
         return puts().stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
@@ -237,11 +237,11 @@ public record Plan(
     /**
      * Whether the plan needs no preview: it writes one item to a free target, copies no subtree, and has no warning.
      */
-    public boolean isPlain() {
+    public boolean canSkipPreview() {
         return targets.items().count() == 1
                 && (puts().isEmpty() || sources.stream().noneMatch(PlanSource::hasPrefixes))
                 && count(TargetState.FREE) == 1
-                && corrupt().isEmpty()
+                && keysWithLostBytes().isEmpty()
                 && unreadable.files().isEmpty()
                 && unrenewedCount() == 0;
     }

@@ -75,7 +75,7 @@ public final class PlanRun implements Job {
         List<PlanItem<KeyEntry>> sent = new ArrayList<>();
         List<PlanItem<KeyEntry>> skipped = new ArrayList<>();
         for (PlanItem<KeyEntry> item : plan.puts()) {
-            if (item.place() != TargetState.SAME) {
+            if (item.targetState() != TargetState.SAME) {
                 Optional<TaskFailure> blocker = blocker(item, now);
                 blocker.ifPresent(task::skip);
                 (blocker.isPresent() ? skipped : sent).add(item);
@@ -98,7 +98,7 @@ public final class PlanRun implements Job {
             KeyEntry source = item.source();
             Guard guard = vacated.contains(item.target())
                     ? Guard.ABSENT
-                    : item.existing().map(KeyEntry::unchanged).orElse(Guard.ABSENT);
+                    : item.existing().map(KeyEntry::unchangedGuard).orElse(Guard.ABSENT);
             Write put = new Write.Put(
                     item.target(),
                     source.value().orElse(Bytes.EMPTY),
@@ -117,7 +117,7 @@ public final class PlanRun implements Job {
         if (item.blocker().isPresent()) {
             return Optional.of(item.blocker().get());
         }
-        if (item.place() == TargetState.TAKEN && plan.onExisting() != OnExisting.OVERWRITE) {
+        if (item.targetState() == TargetState.TAKEN && plan.onExisting() != OnExisting.OVERWRITE) {
             return Optional.of(new TaskFailure.Exists(item.target()));
         }
         return ttl(source, now).isPresent()
@@ -156,7 +156,7 @@ public final class PlanRun implements Job {
         Optional<TaskFailure> failure = failed.outcome().isLeaseGone()
                 ? Optional.of(new TaskFailure.Expired(source.key()))
                 : destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
-        failure.ifPresentOrElse(task::fail, task::done);
+        failure.ifPresentOrElse(task::fail, task::completeStep);
         if (failure.filter(TaskFailure.Exists.class::isInstance).isPresent() && plan.onExisting() == OnExisting.STOP) {
             task.stop();
         }
@@ -190,7 +190,7 @@ public final class PlanRun implements Job {
         Map<Key, Integer> counts = new HashMap<>();
         for (Write delete : deletes) {
             try {
-                if (delete instanceof Write.DeletePrefix prefix && !task.isOver()) {
+                if (delete instanceof Write.DeletePrefix prefix && !task.shouldStop()) {
                     counts.put(delete.key(), destination.count(prefix, _ -> checkRunning(task)));
                 }
             } catch (EtcdException | CancellationException _) {
@@ -209,7 +209,7 @@ public final class PlanRun implements Job {
     private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
         List<KeyEntry> current = currentKeys(prefix, task);
         if (!current.isEmpty()) {
-            task.drop();
+            task.dropStep();
         }
         List<Write> deletes = new ArrayList<>();
         for (KeyEntry key : current) {
@@ -248,7 +248,7 @@ public final class PlanRun implements Job {
 
     private List<KeyEntry> read(Write.DeletePrefix delete, MutationTask task)
             throws EtcdException, InterruptedException {
-        BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.planned(), _ -> checkRunning(task));
+        BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
         keys.scan(Scan.inSmallPages(delete.prefix()), found);
         if (!delete.prefix().isEmpty()) {
             for (KeyEntry entry : keys.readAll(List.of(delete.key()))) {
@@ -263,7 +263,7 @@ public final class PlanRun implements Job {
      * because that could leave the outcome of a write unknown.
      */
     private static void checkRunning(MutationTask task) {
-        if (task.isOver()) {
+        if (task.shouldStop()) {
             throw new CancellationException();
         }
     }

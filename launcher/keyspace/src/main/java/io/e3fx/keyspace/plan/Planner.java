@@ -50,7 +50,7 @@ public final class Planner {
         Set<Key> written = new HashSet<>();
         List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {
-                    if (item.place() != TargetState.BLOCKED && !written.add(item.target())) {
+                    if (item.targetState() != TargetState.BLOCKED && !written.add(item.target())) {
                         return item.blocked(Blocked.Reason.DUPLICATE);
                     }
                     return item.existing()

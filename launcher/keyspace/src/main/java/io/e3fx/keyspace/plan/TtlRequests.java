@@ -16,18 +16,18 @@ import java.time.Instant;
  */
 public final class TtlRequests {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
     private TtlRequests() {}
 
     /** Sets the TTL by writing the value again, which notifies watchers. */
-    public static Write set(Stored node, Duration time) {
-        return withTtl(node, Ttl.of(time));
+    public static Write set(Stored node, Duration duration) {
+        return withTtl(node, Ttl.of(duration));
     }
 
     /** Sets the TTL without resending the value. In v2, watchers are not notified. */
-    public static Write refresh(Stored node, Duration time) {
-        return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(time));
+    public static Write refresh(Stored node, Duration duration) {
+        return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(duration));
     }
 
     /** Attaches the key to an existing lease. */
@@ -43,7 +43,7 @@ public final class TtlRequests {
     public static Duration extended(Instant expiration, Duration more, Instant now) {
         Duration whole =
                 expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;
-        return whole.compareTo(SHORTEST) < 0 ? SHORTEST : whole;
+        return whole.compareTo(MIN_TTL) < 0 ? MIN_TTL : whole;
     }
 
     /**

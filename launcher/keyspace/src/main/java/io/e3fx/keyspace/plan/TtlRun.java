@@ -29,7 +29,7 @@ public final class TtlRun implements Job {
     /** The TTL change to apply. Immutable. */
     public sealed interface Change {
         /** Sets the TTL, counting from now. */
-        record To(Duration time) implements Change {}
+        record To(Duration ttl) implements Change {}
 
         /** Extends the remaining TTL. Keys without a TTL are skipped. */
         record Extend(Duration more) implements Change {}
@@ -84,7 +84,7 @@ public final class TtlRun implements Job {
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
         Map<Target, Stored> found = new ConcurrentHashMap<>();
-        InFlight.each(clock, targets, limits.requestsInFlight(), task::isOver, target -> {
+        InFlight.each(clock, targets, limits.requestsInFlight(), task::shouldStop, target -> {
             try {
                 target.read()
                         .ifPresentOrElse(
@@ -132,14 +132,14 @@ public final class TtlRun implements Job {
 
     private Write request(Stored node) {
         return switch (change) {
-            case Change.To(Duration time) -> timed(node, time);
+            case Change.To(Duration ttl) -> ttlWrite(node, ttl);
             case Change.Extend(Duration more) ->
-                timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
+                ttlWrite(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
             case Change.Remove _ -> TtlRequests.remove(node);
         };
     }
 
-    private Write timed(Stored node, Duration time) {
-        return notice == Notice.QUIET ? TtlRequests.refresh(node, time) : TtlRequests.set(node, time);
+    private Write ttlWrite(Stored node, Duration ttl) {
+        return notice == Notice.QUIET ? TtlRequests.refresh(node, ttl) : TtlRequests.set(node, ttl);
     }
 }

@@ -49,7 +49,7 @@ public enum Format {
         if (text.isEmpty()) {
             return PLAIN;
         }
-        Format candidate = byFirst(text.charAt(0));
+        Format candidate = ofFirstCharacter(text.charAt(0));
         boolean isPlausible = switch (candidate) {
             case JSON -> isDefinitelyJson(text) || isWellFormed(candidate, value);
             case XML -> text.endsWith(">");
@@ -76,15 +76,15 @@ public enum Format {
         char first = text.charAt(0);
         char last = text.charAt(text.length() - 1);
         boolean isStillPlausible = switch (before) {
-            case JSON -> byFirst(first) == JSON || last == '}' || last == ']';
-            case XML -> byFirst(first) == XML || last == '>';
-            case YAML -> byFirst(first) == JSON || isMostly(YAML_LINE, text);
+            case JSON -> ofFirstCharacter(first) == JSON || last == '}' || last == ']';
+            case XML -> ofFirstCharacter(first) == XML || last == '>';
+            case YAML -> ofFirstCharacter(first) == JSON || isMostly(YAML_LINE, text);
             case SETTINGS, PLAIN -> false;
         };
         return isStillPlausible ? before : PLAIN;
     }
 
-    private static Format byFirst(char first) {
+    private static Format ofFirstCharacter(char first) {
         return switch (first) {
             case '{', '[' -> JSON;
             case '<' -> XML;

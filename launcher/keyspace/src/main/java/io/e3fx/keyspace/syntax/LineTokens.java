@@ -12,11 +12,11 @@ final class LineTokens {
     static List<Token> yaml(String text) {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
-            int start = tokens.at();
+            int start = tokens.position();
             tokens.skipWhitespace();
-            int indent = tokens.at() - start;
+            int indent = tokens.position() - start;
             yamlLine(tokens);
-            if (endsInBlockMark(text, tokens.at())) {
+            if (endsInBlockMark(text, tokens.position())) {
                 block(tokens, text, indent);
             }
             tokens.skipTo(tokens.endOfLine() + 1);
@@ -25,15 +25,15 @@ final class LineTokens {
     }
 
     private static void yamlLine(Tokens tokens) {
-        while (tokens.is("- ")) {
-            tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+        while (tokens.lookingAt("- ")) {
+            tokens.take(tokens.position() + 1, Token.Kind.SIGN);
             tokens.skipWhitespace();
         }
-        if (tokens.is("---") || tokens.is("...")) {
-            tokens.take(tokens.at() + 3, Token.Kind.SIGN);
+        if (tokens.lookingAt("---") || tokens.lookingAt("...")) {
+            tokens.take(tokens.position() + 3, Token.Kind.SIGN);
         }
         int colon = endOfName(tokens, tokens.endOfLine());
-        if (colon > tokens.at()) {
+        if (colon > tokens.position()) {
             tokens.take(colon, Token.Kind.NAME);
             tokens.take(colon + 1, Token.Kind.SIGN);
         }
@@ -42,7 +42,7 @@ final class LineTokens {
 
     /** Returns the offset of the colon after the name at the current position, or 0 if there is none. */
     private static int endOfName(Tokens tokens, int limit) {
-        int end = tokens.at();
+        int end = tokens.position();
         if (end < limit && (tokens.current() == '"' || tokens.current() == '\'')) {
             end = tokens.endOfQuoted(tokens.current(), limit);
         }
@@ -64,16 +64,16 @@ final class LineTokens {
     private static void values(Tokens tokens) {
         int limit = tokens.endOfLine();
         boolean isAtStart = true;
-        while (tokens.hasMore() && tokens.at() < limit) {
+        while (tokens.hasMore() && tokens.position() < limit) {
             char c = tokens.current();
-            boolean isAfterBlank = tokens.at() == 0 || isBlank(tokens.charAt(tokens.at() - 1));
+            boolean isAfterBlank = tokens.position() == 0 || isBlank(tokens.charAt(tokens.position() - 1));
             if (c == '#' && isAfterBlank) {
                 tokens.take(limit, Token.Kind.COMMENT);
             } else if ((c == '"' || c == '\'') && (isAtStart || isAfterSign(tokens))) {
                 tokens.take(tokens.endOfQuoted(c, tokens.length()), Token.Kind.STRING);
                 limit = tokens.endOfLine();
             } else if ("{}[],".indexOf(c) >= 0) {
-                tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+                tokens.take(tokens.position() + 1, Token.Kind.SIGN);
             } else if (isBlank(c)) {
                 tokens.skip(1);
                 continue;
@@ -91,7 +91,7 @@ final class LineTokens {
     }
 
     private static boolean isAfterSign(Tokens tokens) {
-        int before = tokens.at() - 1;
+        int before = tokens.position() - 1;
         while (before >= 0 && isBlank(tokens.charAt(before))) {
             before--;
         }
@@ -110,7 +110,7 @@ final class LineTokens {
     private static void block(Tokens tokens, String text, int indent) {
         tokens.skipTo(tokens.endOfLine() + 1);
         while (tokens.hasMore()) {
-            int start = tokens.at();
+            int start = tokens.position();
             int end = tokens.endOfLine();
             int first = start;
             while (first < end && isBlank(text.charAt(first))) {
@@ -118,7 +118,7 @@ final class LineTokens {
             }
             if (first < end && first - start <= indent) {
                 // This line is not part of the block, so the caller resumes at the end of the previous line.
-                tokens.back(start == 0 ? 0 : start - 1);
+                tokens.rewindTo(start == 0 ? 0 : start - 1);
                 return;
             }
             tokens.take(end, Token.Kind.STRING);
@@ -130,13 +130,13 @@ final class LineTokens {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
             tokens.skipWhitespace();
-            if (tokens.is("#") || tokens.is(";") || tokens.is("!")) {
+            if (tokens.lookingAt("#") || tokens.lookingAt(";") || tokens.lookingAt("!")) {
                 tokens.take(tokens.endOfLine(), Token.Kind.COMMENT);
-            } else if (tokens.is("[")) {
+            } else if (tokens.lookingAt("[")) {
                 tokens.take(tokens.endOfLine(), Token.Kind.NAME);
             } else if (tokens.findInLine('=') < tokens.endOfLine()) {
                 tokens.take(tokens.findInLine('='), Token.Kind.NAME);
-                tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+                tokens.take(tokens.position() + 1, Token.Kind.SIGN);
             }
             values(tokens);
             tokens.skip(1);

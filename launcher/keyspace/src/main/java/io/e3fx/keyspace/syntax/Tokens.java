@@ -11,7 +11,7 @@ final class Tokens {
 
     private final String text;
     private final List<Token> found = new ArrayList<>();
-    private int at;
+    private int position;
     private int lineStart;
     private int lineEnd = -1;
 
@@ -23,8 +23,8 @@ final class Tokens {
         return found;
     }
 
-    int at() {
-        return at;
+    int position() {
+        return position;
     }
 
     int length() {
@@ -36,39 +36,39 @@ final class Tokens {
     }
 
     boolean hasMore() {
-        return at < text.length();
+        return position < text.length();
     }
 
     char current() {
-        return text.charAt(at);
+        return text.charAt(position);
     }
 
-    boolean is(String part) {
-        return text.startsWith(part, at);
+    boolean lookingAt(String part) {
+        return text.startsWith(part, position);
     }
 
     void skip(int count) {
-        at = Math.min(text.length(), at + count);
+        position = Math.min(text.length(), position + count);
     }
 
     void skipTo(int offset) {
-        at = Math.clamp(offset, at, text.length());
+        position = Math.clamp(offset, position, text.length());
     }
 
     /** Rewinds to an offset, which must not be before the end of the last token. */
-    void back(int offset) {
-        at = offset;
+    void rewindTo(int offset) {
+        position = offset;
     }
 
     void skipWhitespace() {
         while (hasMore() && (current() == ' ' || current() == '\t' || current() == '\r')) {
-            at++;
+            position++;
         }
     }
 
     /** Returns the offset of the next occurrence of {@code part}, or the end of the text. */
     int find(String part) {
-        int offset = text.indexOf(part, at);
+        int offset = text.indexOf(part, position);
         return offset < 0 ? text.length() : offset;
     }
 
@@ -76,8 +76,8 @@ final class Tokens {
      * Returns the end of the current line. Cached, because one line may span the whole text and contain many tokens.
      */
     int endOfLine() {
-        if (at < lineStart || at > lineEnd) {
-            lineStart = at;
+        if (position < lineStart || position > lineEnd) {
+            lineStart = position;
             lineEnd = find("\n");
         }
         return lineEnd;
@@ -85,7 +85,7 @@ final class Tokens {
 
     /** Returns the offset of the character in the current line, or the end of the line. */
     int findInLine(char c) {
-        int offset = at;
+        int offset = position;
         while (offset < text.length() && text.charAt(offset) != c && text.charAt(offset) != '\n') {
             offset++;
         }
@@ -93,16 +93,16 @@ final class Tokens {
     }
 
     void take(int to, Token.Kind kind) {
-        int end = Math.clamp(to, at, text.length());
-        if (end > at) {
-            found.add(new Token(at, end, kind));
+        int end = Math.clamp(to, position, text.length());
+        if (end > position) {
+            found.add(new Token(position, end, kind));
         }
-        at = end;
+        position = end;
     }
 
     /** Returns the offset after the closing quote, or {@code limit} if the string is unterminated. */
     int endOfQuoted(char quote, int limit) {
-        int offset = at + 1;
+        int offset = position + 1;
         while (offset < limit && text.charAt(offset) != quote) {
             offset += text.charAt(offset) == '\\' && quote == '"' ? 2 : 1;
         }
@@ -111,15 +111,15 @@ final class Tokens {
 
     /** Consumes a number or keyword up to {@code limit}; skips anything else. */
     void takeScalar(int limit) {
-        int end = at;
+        int end = position;
         while (end < limit && isPartOfScalar(text.charAt(end))) {
             end++;
         }
-        if (end == at) {
+        if (end == position) {
             skip(1);
             return;
         }
-        String word = text.substring(at, Math.min(end, at + 40));
+        String word = text.substring(position, Math.min(end, position + 40));
         char first = word.charAt(0);
         boolean isNumber = Character.isDigit(first)
                 || (word.length() > 1 && (first == '-' || first == '+') && Character.isDigit(word.charAt(1)));
@@ -145,7 +145,7 @@ final class Tokens {
                 boolean isName = tokens.nextAfter(end) == ':';
                 tokens.take(end, isName ? Token.Kind.NAME : Token.Kind.STRING);
             } else if ("{}[],:".indexOf(c) >= 0) {
-                tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+                tokens.take(tokens.position() + 1, Token.Kind.SIGN);
             } else {
                 tokens.takeScalar(text.length());
             }

@@ -25,7 +25,7 @@ final class XmlTokens {
 
     /** Tokenizes an entity. The lookahead is limited, so a stray ampersand cannot cause a scan of the whole text. */
     private static void entity(Tokens tokens) {
-        int end = tokens.at();
+        int end = tokens.position();
         int limit = Math.min(tokens.length(), end + MAX_ENTITY_LENGTH);
         while (end < limit && tokens.charAt(end) != ';') {
             end++;
@@ -38,16 +38,16 @@ final class XmlTokens {
     }
 
     private static void markup(Tokens tokens) {
-        if (tokens.is("<!--")) {
+        if (tokens.lookingAt("<!--")) {
             tokens.take(tokens.find("-->") + 3, Token.Kind.COMMENT);
-        } else if (tokens.is("<![CDATA[")) {
+        } else if (tokens.lookingAt("<![CDATA[")) {
             tokens.take(tokens.find("]]>") + 3, Token.Kind.STRING);
-        } else if (tokens.is("<?")) {
+        } else if (tokens.lookingAt("<?")) {
             tokens.take(tokens.find("?>") + 2, Token.Kind.WORD);
-        } else if (tokens.is("<!")) {
+        } else if (tokens.lookingAt("<!")) {
             tokens.take(tokens.find(">") + 1, Token.Kind.WORD);
         } else {
-            tokens.take(tokens.at() + (tokens.is("</") ? 2 : 1), Token.Kind.SIGN);
+            tokens.take(tokens.position() + (tokens.lookingAt("</") ? 2 : 1), Token.Kind.SIGN);
             tokens.take(endOfName(tokens), Token.Kind.NAME);
             attributes(tokens);
         }
@@ -57,28 +57,28 @@ final class XmlTokens {
         while (tokens.hasMore() && tokens.current() != '<') {
             char c = tokens.current();
             if (c == '>') {
-                tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+                tokens.take(tokens.position() + 1, Token.Kind.SIGN);
                 return;
             }
             if (c == '"' || c == '\'') {
-                int start = tokens.at();
+                int start = tokens.position();
                 tokens.skip(1);
                 int end = tokens.find(String.valueOf(c)) + 1;
                 tokens.found().add(new Token(start, Math.min(end, tokens.length()), Token.Kind.STRING));
                 tokens.skipTo(end);
             } else if (c == '/' || c == '=') {
-                tokens.take(tokens.at() + 1, Token.Kind.SIGN);
+                tokens.take(tokens.position() + 1, Token.Kind.SIGN);
             } else if (Character.isWhitespace(c)) {
                 tokens.skip(1);
             } else {
                 int end = endOfName(tokens);
-                tokens.take(Math.max(end, tokens.at() + 1), Token.Kind.WORD);
+                tokens.take(Math.max(end, tokens.position() + 1), Token.Kind.WORD);
             }
         }
     }
 
     private static int endOfName(Tokens tokens) {
-        int end = tokens.at();
+        int end = tokens.position();
         while (end < tokens.length() && " \t\r\n/>=<\"'".indexOf(tokens.charAt(end)) < 0) {
             end++;
         }

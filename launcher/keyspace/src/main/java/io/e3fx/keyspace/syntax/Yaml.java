@@ -154,10 +154,10 @@ final class Yaml implements FormatRules {
                 .setWidth(WIDTH)
                 .setMaxSimpleKeyLength(MAX_KEY_LENGTH)
                 .build();
-        return emit(events(value, false).map(Yaml::inOneLine), settings);
+        return emit(events(value, false).map(Yaml::toFlowStyle), settings);
     }
 
-    private static Event inOneLine(Event event) {
+    private static Event toFlowStyle(Event event) {
         return switch (event) {
             case MappingStartEvent start ->
                 new MappingStartEvent(

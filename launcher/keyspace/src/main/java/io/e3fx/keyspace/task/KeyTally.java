@@ -47,7 +47,7 @@ public record KeyTally(Map<Effect, Integer> counts) {
     public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
         return writes.stream()
                 .map(write -> of(write, treeKeyCounts))
-                .reduce(NONE, KeyTally::and)
+                .reduce(NONE, KeyTally::plus)
                 .asGroup();
     }
 
@@ -71,10 +71,10 @@ public record KeyTally(Map<Effect, Integer> counts) {
      */
     public KeyTally asGroup() {
         boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
-        return isMove ? of(Effect.MOVE, 1).and(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
+        return isMove ? of(Effect.MOVE, 1).plus(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
     }
 
-    public KeyTally and(KeyTally other) {
+    public KeyTally plus(KeyTally other) {
         Map<Effect, Integer> sum = new EnumMap<>(Effect.class);
         sum.putAll(counts);
         other.counts.forEach((effect, count) -> sum.merge(effect, count, Integer::sum));
@@ -93,12 +93,12 @@ public record KeyTally(Map<Effect, Integer> counts) {
     }
 
     /** Describes the planned effects: "Create 1 key, delete 2 keys". */
-    public String planned(Messages texts) {
+    public String plannedText(Messages texts) {
         return text("", texts);
     }
 
     /** Describes the applied effects: "Created 1 key, deleted 2 keys". */
-    public String done(Messages texts) {
+    public String doneText(Messages texts) {
         return text(".done", texts);
     }
 

@@ -48,10 +48,10 @@ public final class MutationTask {
     /**
      * Adds the groups as steps and applies them.
      *
-     * @param notDone receives each write that was not applied, and calls {@link #fail}, {@link #done} or {@link #drop}
+     * @param onNotApplied receives each write that was not applied, and calls {@link #fail}, {@link #completeStep} or {@link #dropStep}
      */
-    public void apply(List<Group> groups, Consumer<Mutation.Step> notDone) {
-        apply(groups, Map.of(), notDone);
+    public void apply(List<Group> groups, Consumer<Mutation.Step> onNotApplied) {
+        apply(groups, Map.of(), onNotApplied);
     }
 
     /**
@@ -59,8 +59,8 @@ public final class MutationTask {
      *
      * @param treeKeyCounts the number of keys to report for each deleted directory
      */
-    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> notDone) {
-        apply(groups, treeKeyCounts, notDone, _ -> {});
+    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> onNotApplied) {
+        apply(groups, treeKeyCounts, onNotApplied, _ -> {});
     }
 
     /**
@@ -71,29 +71,34 @@ public final class MutationTask {
     public void apply(
             List<Group> groups,
             Map<Key, Integer> treeKeyCounts,
-            Consumer<Mutation.Step> notDone,
+            Consumer<Mutation.Step> onNotApplied,
             Consumer<List<Mutation.Step>> applied) {
         keyCounts.putAll(treeKeyCounts);
         Queue<Mutation.Step> written = new ConcurrentLinkedQueue<>();
-        count(
+        updateProgress(
                 0,
                 hasTransactions()
                         ? groups.size()
                         : groups.stream()
                                 .mapToInt(group -> group.writes().size())
                                 .sum());
-        keys.apply(new Mutation(groups), maxInFlight, this::isOver, results -> {
+        keys.apply(new Mutation(groups), maxInFlight, this::shouldStop, results -> {
             List<Mutation.Step> done = new ArrayList<>();
             results.forEach(write -> {
                 if (write.outcome() instanceof WriteOutcome.Applied) {
                     done.add(write);
                 } else {
-                    notDone.accept(write);
+                    onNotApplied.accept(write);
                 }
             });
             applied.accept(done);
             written.addAll(done);
-            count((int) done.stream().map(Mutation.Step::groupIndex).distinct().count(), 0);
+            updateProgress(
+                    (int) done.stream()
+                            .map(Mutation.Step::groupIndex)
+                            .distinct()
+                            .count(),
+                    0);
         });
         written.stream()
                 .collect(Collectors.groupingBy(
@@ -103,12 +108,12 @@ public final class MutationTask {
     }
 
     private synchronized void add(KeyTally more) {
-        tally = tally.and(more);
+        tally = tally.plus(more);
     }
 
     /** Adds a step to the total and reports it as failed, without sending anything. */
     public void skip(TaskFailure failure) {
-        count(0, 1);
+        updateProgress(0, 1);
         fail(failure);
     }
 
@@ -118,13 +123,13 @@ public final class MutationTask {
         isStopped |= failure.isFatal();
     }
 
-    public void done() {
-        count(1, 0);
+    public void completeStep() {
+        updateProgress(1, 0);
     }
 
     /** Removes a step from the total because other steps replace it. */
-    public void drop() {
-        count(0, -1);
+    public void dropStep() {
+        updateProgress(0, -1);
     }
 
     /** Prevents further steps from starting. */
@@ -133,7 +138,7 @@ public final class MutationTask {
     }
 
     /** Whether the task was stopped or cancelled. */
-    public boolean isOver() {
+    public boolean shouldStop() {
         return isStopped || monitor.isCancelled();
     }
 
@@ -164,7 +169,7 @@ public final class MutationTask {
                 : new TaskFailure.Unsuccessful(key, outcome, wanted);
     }
 
-    private synchronized void count(int moreDone, int moreSteps) {
+    private synchronized void updateProgress(int moreDone, int moreSteps) {
         doneCount += moreDone;
         totalCount += moreSteps;
         monitor.progress(doneCount, totalCount);

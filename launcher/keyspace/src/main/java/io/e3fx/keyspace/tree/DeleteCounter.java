@@ -47,7 +47,7 @@ public final class DeleteCounter {
      */
     private static DeleteCount count(KeyAccess keys, Write.DeletePrefix delete)
             throws EtcdException, InterruptedException {
-        ReadBounds undoable = JournalLimits.defaults().captured();
+        ReadBounds undoable = JournalLimits.defaults().captureBounds();
         Optional<Revisions> revisions = keys.revisions();
         TreePath directory = TreePath.deletedBy(delete);
         Subtree affected;

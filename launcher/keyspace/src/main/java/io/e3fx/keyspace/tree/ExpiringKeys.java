@@ -23,7 +23,7 @@ public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
     /**
      * Whether the selection may contain an expiring key. False only if all selected keys are known not to expire.
      */
-    public boolean isPossible() {
+    public boolean mayExist() {
         return first.isPresent() || hasUnread;
     }
 

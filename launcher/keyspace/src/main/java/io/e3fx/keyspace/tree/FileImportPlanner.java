@@ -77,7 +77,7 @@ public final class FileImportPlanner {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
+            if (count > limits.maxFiles() || bytes > limits.readBounds().maxValueBytes()) {
                 throw new TooLargeException(count);
             }
             sources.add(new DirectoryTree(listing, false));
@@ -86,7 +86,7 @@ public final class FileImportPlanner {
     }
 
     private void add(Path file, TreePath key, int depth, List<KeyNode> listing) {
-        if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
+        if (count > limits.maxFiles() || bytes > limits.readBounds().maxValueBytes()) {
             return;
         }
         count++;

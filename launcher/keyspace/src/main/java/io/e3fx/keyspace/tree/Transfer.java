@@ -55,7 +55,7 @@ public record Transfer(Kind kind, List<Route> routes) {
         return new Transfer(
                 kind,
                 outermost(sources).stream()
-                        .map(source -> new Route(source, source.in(directory, separator)))
+                        .map(source -> new Route(source, source.movedInto(directory, separator)))
                         .toList());
     }
 
@@ -79,7 +79,7 @@ public record Transfer(Kind kind, List<Route> routes) {
      * Returns why the transfer is impossible; empty if it is possible. A key may move below its own name ({@code /a} to
      * {@code /a/b}), but a directory may not.
      */
-    public Optional<Fault> fault(Predicate<TreePath> isDirectory) {
+    public Optional<Fault> validate(Predicate<TreePath> isDirectory) {
         Set<TreePath> targets = new HashSet<>();
         for (Route route : routes) {
             if (route.source().isRoot() || route.target().isRoot()) {

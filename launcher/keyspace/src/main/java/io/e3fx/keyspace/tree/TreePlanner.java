@@ -53,7 +53,7 @@ public final class TreePlanner {
 
     public TreePlanner(KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
-        this.bounds = limits.planned();
+        this.bounds = limits.readBounds();
         this.clock = clock;
     }
 
@@ -135,7 +135,7 @@ public final class TreePlanner {
                 Transfer.to(Plan.Kind.IMPORT, top, top),
                 wanted.subtree(),
                 wanted.mayOmit(),
-                contents.losses().and(wanted.losses()),
+                contents.losses().plus(wanted.losses()),
                 scope);
     }
 

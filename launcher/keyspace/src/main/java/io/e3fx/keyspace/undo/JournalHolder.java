@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 /** Holds the journal of a session and notifies a listener of updates. Thread-safe. */
 public final class JournalHolder {
 
-    private final Runnable changed;
+    private final Runnable onChange;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong groups = new AtomicLong(1);
     private volatile Journal journal;
@@ -14,11 +14,11 @@ public final class JournalHolder {
     /**
      * Starts with an empty journal.
      *
-     * @param changed called after each update, on the updating thread
+     * @param onChange called after each update, on the updating thread
      */
-    public JournalHolder(JournalLimits limits, Runnable changed) {
+    public JournalHolder(JournalLimits limits, Runnable onChange) {
         this.journal = Journal.empty(limits);
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     public Journal journal() {
@@ -33,7 +33,7 @@ public final class JournalHolder {
      * Reserves {@code count} consecutive group numbers and returns the first. Changes with the same group number are
      * undone together.
      */
-    long nextGroups(int count) {
+    long reserveGroups(int count) {
         return groups.getAndAdd(count);
     }
 
@@ -41,6 +41,6 @@ public final class JournalHolder {
         synchronized (numbers) {
             journal = step.apply(journal);
         }
-        changed.run();
+        onChange.run();
     }
 }

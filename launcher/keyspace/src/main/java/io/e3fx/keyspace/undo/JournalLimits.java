@@ -8,9 +8,9 @@ import io.e3fx.client.kv.ReadBounds;
  * @param maxEntries the number of entries to keep; older ones are evicted, so that the list stays fast
  * @param maxBytes the maximum total size of keys and values. The newest entry is kept even if it is larger; only the
  *     limits on a plan bound its size.
- * @param captured how much of a deleted directory is read for undo; more would take too much time and memory
+ * @param captureBounds how much of a deleted directory is read for undo; more would take too much time and memory
  */
-public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captured) {
+public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captureBounds) {
 
     public JournalLimits {
         if (maxEntries < 1 || maxBytes < 1) {

@@ -60,8 +60,8 @@ public final class JournaledKeys extends ForwardingReads {
     private final JournalHolder journalHolder;
     private final JournalLimits limits;
     private final Scheduler clock;
-    private final Consumer<? super WriteEvent> silent;
-    private final OwnWrites own;
+    private final Consumer<? super WriteEvent> onUnwatchedWrite;
+    private final OwnWrites ownWrites;
 
     /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
     private final Optional<Target> target;
@@ -69,23 +69,23 @@ public final class JournaledKeys extends ForwardingReads {
     /**
      * Wraps the given keys.
      *
-     * @param silent receives, on the writing thread, the changes that a watch of the root does not report: TTL
+     * @param onUnwatchedWrite receives, on the writing thread, the changes that a watch of the root does not report: TTL
      *     refreshes and changes to hidden keys
-     * @param own receives every change before the journal does
+     * @param ownWrites receives every change before the journal does
      */
     public JournaledKeys(
             KeyAccess keys,
             JournalHolder journalHolder,
             JournalLimits limits,
             Scheduler clock,
-            Consumer<? super WriteEvent> silent,
-            OwnWrites own) {
+            Consumer<? super WriteEvent> onUnwatchedWrite,
+            OwnWrites ownWrites) {
         this.keys = keys;
         this.journalHolder = journalHolder;
         this.limits = limits;
         this.clock = clock;
-        this.silent = silent;
-        this.own = own;
+        this.onUnwatchedWrite = onUnwatchedWrite;
+        this.ownWrites = ownWrites;
         this.target = Optional.empty();
     }
 
@@ -94,8 +94,8 @@ public final class JournaledKeys extends ForwardingReads {
         this.journalHolder = base.journalHolder;
         this.limits = base.limits;
         this.clock = base.clock;
-        this.silent = base.silent;
-        this.own = base.own;
+        this.onUnwatchedWrite = base.onUnwatchedWrite;
+        this.ownWrites = base.ownWrites;
         this.target = target;
     }
 
@@ -139,7 +139,7 @@ public final class JournaledKeys extends ForwardingReads {
      * Returns the number of the journal entry that receives this view's writes. Valid only for a view returned by
      * {@link #asOneEntry}. The entry exists only after the first write.
      */
-    public long number() {
+    public long entryNumber() {
         return target.orElseThrow().number();
     }
 
@@ -194,10 +194,10 @@ public final class JournaledKeys extends ForwardingReads {
             Matcher header = REVISION.matcher(reply.body());
             if (header.find()) {
                 long revision = Long.parseLong(header.group(1));
-                own.noteAll(revision, TaskLabel.Activity.REQUEST);
+                ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
                 keys.revisions()
                         .map(revisions -> revisions.changedBy(
-                                request.path(), request.bodyText().orElse("{}"), revision, limits.captured()))
+                                request.path(), request.bodyText().orElse("{}"), revision, limits.captureBounds()))
                         .ifPresent(changed -> recordRequest(changes(changed, revision)));
             }
         }
@@ -216,10 +216,10 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     private void recordV2(WriteEvent event) {
-        own.note(event, TaskLabel.Activity.REQUEST);
+        ownWrites.record(event, TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
-        silent.accept(event);
+        onUnwatchedWrite.accept(event);
         Change change = Change.of(event, clock.instant());
         recordRequest(List.of(
                 change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
@@ -239,7 +239,7 @@ public final class JournaledKeys extends ForwardingReads {
         record(
                 target.map(Target::number).orElseGet(journalHolder::nextNumber),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
-                items(changes, isAtomic ? journalHolder.nextGroups(1) : Item.NO_GROUP));
+                items(changes, isAtomic ? journalHolder.reserveGroups(1) : Item.NO_GROUP));
     }
 
     private List<Change> changes(Changes changes, long revision) {
@@ -285,13 +285,13 @@ public final class JournaledKeys extends ForwardingReads {
                     new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, display(first))));
             this.mutation = mutation;
             this.next = next;
-            this.firstGroup = journalHolder.nextGroups(mutation.groups().size());
+            this.firstGroup = journalHolder.reserveGroups(mutation.groups().size());
         }
 
         @Override
         public void beforeWrite(Write write) {
             if (write instanceof Write.DeletePrefix && revisions().isEmpty()) {
-                captures.put(write.key(), DirectoryCapture.read(keys, write.key(), limits.captured()));
+                captures.put(write.key(), DirectoryCapture.read(keys, write.key(), limits.captureBounds()));
             }
             next.beforeWrite(write);
         }
@@ -301,7 +301,7 @@ public final class JournaledKeys extends ForwardingReads {
             List<Item> items = new ArrayList<>();
             for (Mutation.Step step : steps) {
                 if (step.outcome() instanceof WriteOutcome.Applied(WriteEvent event)) {
-                    noteOwn(step.write(), event);
+                    recordOwnWrite(step.write(), event);
                 }
                 if (entry.number() != UNRECORDED) {
                     boolean isUngrouped =
@@ -315,15 +315,16 @@ public final class JournaledKeys extends ForwardingReads {
             next.completed(steps);
         }
 
-        private void noteOwn(Write write, WriteEvent event) {
+        private void recordOwnWrite(Write write, WriteEvent event) {
             if (revisions().isPresent()) {
-                own.noteAll(event.node().modRevision(), entry.label().activity());
+                ownWrites.recordRevision(
+                        event.node().modRevision(), entry.label().activity());
             } else {
-                own.note(event, entry.label().activity());
+                ownWrites.record(event, entry.label().activity());
             }
             if (write instanceof Write.SetTtl
                     || HiddenKeys.isUnwatched(keys, event.node().key())) {
-                silent.accept(event);
+                onUnwatchedWrite.accept(event);
             }
         }
 
@@ -339,7 +340,7 @@ public final class JournaledKeys extends ForwardingReads {
             }
             long revision = event.node().modRevision();
             return revisions()
-                    .map(past -> changes(past.deletedBy(prefix, revision, limits.captured()), revision))
+                    .map(past -> changes(past.deletedBy(prefix, revision, limits.captureBounds()), revision))
                     .orElseGet(() -> Change.removed(event, captured, now));
         }
     }

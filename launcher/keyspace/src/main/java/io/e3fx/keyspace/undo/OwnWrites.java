@@ -34,16 +34,16 @@ public final class OwnWrites {
     }
 
     /** Records the response to a write. */
-    void note(WriteEvent event, TaskLabel.Activity activity) {
-        note(event.node().modRevision(), new Written(event.node().key(), activity));
+    void record(WriteEvent event, TaskLabel.Activity activity) {
+        record(event.node().modRevision(), new Written(event.node().key(), activity));
     }
 
     /** Records that this app made all changes at the given v3 revision. */
-    void noteAll(long revision, TaskLabel.Activity activity) {
-        note(revision, new Written(Key.EMPTY, activity));
+    void recordRevision(long revision, TaskLabel.Activity activity) {
+        record(revision, new Written(Key.EMPTY, activity));
     }
 
-    private synchronized void note(long index, Written written) {
+    private synchronized void record(long index, Written written) {
         newest.put(index, written);
         if (newest.size() > maxEntries) {
             newest.remove(newest.keySet().iterator().next());

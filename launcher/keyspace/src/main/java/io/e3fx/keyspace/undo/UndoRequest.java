@@ -42,11 +42,11 @@ sealed interface UndoRequest {
                     ? new Impossible(UndoRejection.OUTCOME_UNKNOWN)
                     : new Send(GuardedWrites.delete(journal.current(from.get())));
         }
-        Duration since = Duration.between(change.at(), now);
+        Duration elapsed = Duration.between(change.at(), now);
         if (from.isPresent() && preservesTtl(from.get(), to.get())) {
-            return keepTtl(journal.current(from.get()), to.get(), since);
+            return keepTtl(journal.current(from.get()), to.get(), elapsed);
         }
-        Optional<Ttl> ttl = timeLeft(to.get(), since);
+        Optional<Ttl> ttl = remainingTtl(to.get(), elapsed);
         if (ttl.isEmpty()) {
             return new Impossible(UndoRejection.EXPIRED);
         }
@@ -73,8 +73,8 @@ sealed interface UndoRequest {
      * Restores the value and keeps the lease. This is attempted even if the recorded TTL has run out, because the lease
      * may have been renewed.
      */
-    private static UndoRequest keepTtl(Stored from, Stored to, Duration since) {
-        long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
+    private static UndoRequest keepTtl(Stored from, Stored to, Duration elapsed) {
+        long left = to.ttl().orElse(Duration.ZERO).minus(elapsed).toSeconds();
         return new Send(new Write.Put(
                 to.key(),
                 to.value().orElse(Bytes.EMPTY),
@@ -94,11 +94,11 @@ sealed interface UndoRequest {
     }
 
     /** Returns the node's lease or remaining TTL; absent if the TTL would have run out. */
-    private static Optional<Ttl> timeLeft(Stored node, Duration since) {
+    private static Optional<Ttl> remainingTtl(Stored node, Duration elapsed) {
         if (node.lease() != 0 || !node.expires()) {
             return Optional.of(node.sameTtl());
         }
-        Duration left = node.ttl().orElse(Duration.ZERO).minus(since);
+        Duration left = node.ttl().orElse(Duration.ZERO).minus(elapsed);
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
     }
 }

@@ -50,7 +50,7 @@ public final class UndoRun implements Job {
     }
 
     /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
-    public static List<Key> corrupt(JournalEntry entry, Direction direction) {
+    public static List<Key> corruptKeys(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isPending(item, direction))
                 .map(JournalEntry.Item::change)
@@ -77,9 +77,9 @@ public final class UndoRun implements Job {
                         .map(item -> entry.items().get(item).change())
                         .filter(change -> change.rejection().isEmpty())
                         .map(change -> KeyTally.of(change.effect(direction), 1))
-                        .reduce(KeyTally.NONE, KeyTally::and)
+                        .reduce(KeyTally.NONE, KeyTally::plus)
                         .asGroup())
-                .reduce(KeyTally.NONE, KeyTally::and);
+                .reduce(KeyTally.NONE, KeyTally::plus);
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class UndoRun implements Job {
                 groups,
                 Map.of(),
                 failed -> task.fail(failure(change(item(items, failed)), failed)),
-                applied -> keys.journalHolder().update(journal -> completed(journal, items, applied)));
+                applied -> keys.journalHolder().update(journal -> markApplied(journal, items, applied)));
     }
 
     /** Returns the writes of a group. If any of them is impossible, reports the failure and returns empty. */
@@ -184,13 +184,13 @@ public final class UndoRun implements Job {
             Optional<Stored> now = read(change.key());
             return now.map(NodeVersion::of).equals(Optional.of(NodeVersion.of(expected)))
                     ? Optional.empty()
-                    : Optional.of(changed(change, now));
+                    : Optional.of(conflict(change, now));
         } catch (EtcdException failure) {
             return Optional.of(TaskFailure.rejected(change.key(), failure));
         }
     }
 
-    private Journal completed(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
+    private Journal markApplied(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
         Journal next = journal;
         for (Mutation.Step write : applied) {
             WriteEvent event = ((WriteOutcome.Applied) write.outcome()).event();
@@ -204,7 +204,7 @@ public final class UndoRun implements Job {
 
     private TaskFailure failure(Change change, Mutation.Step failed) {
         if (failed.outcome() instanceof WriteOutcome.Conflict conflict) {
-            return changed(change, conflict.current());
+            return conflict(change, conflict.current());
         }
         if (failed.outcome().isLeaseGone()) {
             return new TaskFailure.Impossible(change.key(), UndoRejection.EXPIRED);
@@ -214,13 +214,13 @@ public final class UndoRun implements Job {
                     .orElseGet(() -> MutationTask.failure(failed, change.target(direction)));
         }
         try {
-            return changed(change, read(change.key()));
+            return conflict(change, read(change.key()));
         } catch (EtcdException _) {
-            return changed(change, Optional.empty());
+            return conflict(change, Optional.empty());
         }
     }
 
-    private TaskFailure changed(Change change, Optional<Stored> now) {
+    private TaskFailure conflict(Change change, Optional<Stored> now) {
         return TaskFailure.conflict(change.key(), change.target(direction), now);
     }
 

@@ -24,7 +24,7 @@ public final class RawWrites {
     /** The change that a request made; absent unless it was a successful v2 write. */
     public static Optional<WriteEvent> event(RawRequest request, RawReply reply) {
         return isV2Write(request)
-                ? V2Response.parse(reply).map(V2Response::event).map(Event::flat)
+                ? V2Response.parse(reply).map(V2Response::event).map(Event::toWriteEvent)
                 : Optional.empty();
     }
 

@@ -58,9 +58,9 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
         return new V2Targets(
                 sources,
-                puts.stream().map(item -> placed(item, existing)).toList(),
+                puts.stream().map(item -> planItem(item, existing)).toList(),
                 List.of(),
-                directories.stream().map(item -> placed(item, existing)).toList(),
+                directories.stream().map(item -> planItem(item, existing)).toList(),
                 true);
     }
 
@@ -77,7 +77,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
      */
     private static Stream<Routed<DirectoryNode>> directories(TreeSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
-                .map(node -> KeyEntry.isMarker(node) && !node.path().isOwn() ? new DirectoryNode(node.path()) : node)
+                .map(node -> KeyEntry.isMarker(node) && !node.path().isOwnKey() ? new DirectoryNode(node.path()) : node)
                 .filter(DirectoryNode.class::isInstance)
                 .map(DirectoryNode.class::cast)
                 .map(directory -> new Routed<>(directory, source.targetOf(directory)))
@@ -124,13 +124,13 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
     }
 
-    private static <S extends Stored> PlanItem<S> placed(Routed<S> routed, Map<TreePath, KeyNode> existing) {
+    private static <S extends Stored> PlanItem<S> planItem(Routed<S> routed, Map<TreePath, KeyNode> existing) {
         TreePath target = routed.target();
         PlanItem<S> item = new PlanItem<>(routed.source(), target.key(), TargetState.FREE);
         if (!V2Names.isValid(target)) {
             return item.blocked(Blocked.Reason.NAME);
         }
-        if (target.isOwn()) {
+        if (target.isOwnKey()) {
             return item.blocked(Blocked.Reason.DIRECTORY);
         }
         if (item.source().value().filter(value -> !value.isText()).isPresent()) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * The targets of a plan whose source or destination is a v2 store. Such a store has real directories, which may be
  * empty or have a TTL.
  *
- * @param areWritten whether the directories are written; false for a v3 destination, where a directory is only a prefix
+ * @param writesDirectories whether the directories are written; false for a v3 destination, where a directory is only a prefix
  *     and cannot have a TTL
  */
 public record V2Targets(
@@ -40,7 +40,7 @@ public record V2Targets(
         List<PlanItem<KeyEntry>> puts,
         List<KeyRange> unreadable,
         List<PlanItem<DirectoryNode>> directories,
-        boolean areWritten)
+        boolean writesDirectories)
         implements Targets {
     /**
      * Returns the targets with the sources' v2 directories added. This is needed only for a v3 destination; the targets
@@ -52,7 +52,7 @@ public record V2Targets(
         }
         List<TreeSource> sources = TreeSource.of(wanted);
         List<PlanItem<DirectoryNode>> stored = sources.stream()
-                .flatMap(source -> DirectoryTree.stored(source.subtree())
+                .flatMap(source -> DirectoryTree.storedDirectories(source.subtree())
                         .map(directory -> new PlanItem<>(
                                 directory, source.targetOf(directory).key(), TargetState.FREE)))
                 .toList();
@@ -61,7 +61,7 @@ public record V2Targets(
 
     @Override
     public Targets with(List<PlanItem<KeyEntry>> others) {
-        return new V2Targets(sources, others, unreadable, directories, areWritten);
+        return new V2Targets(sources, others, unreadable, directories, writesDirectories);
     }
 
     @Override
@@ -73,12 +73,12 @@ public record V2Targets(
     public Targets only(Set<Key> keys) {
         List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
         Set<Key> above = ancestors(paths(selected, TreeSource::targetOf));
-        return new V2Targets(sources, selected, unreadable, PlanItem.writable(directories, above), areWritten);
+        return new V2Targets(sources, selected, unreadable, PlanItem.writable(directories, above), writesDirectories);
     }
 
     @Override
     public List<Step> otherSteps(Puts puts, Consumer<TaskFailure> skip) {
-        if (areWritten) {
+        if (writesDirectories) {
             return writes(puts, skip);
         }
         directories.stream()
@@ -92,8 +92,8 @@ public record V2Targets(
     }
 
     private List<Step> writes(Puts puts, Consumer<TaskFailure> skip) {
-        Predicate<PlanItem<?>> isPossible = item -> item.place() == TargetState.MERGED
-                || (item.place() == TargetState.FREE
+        Predicate<PlanItem<?>> isPossible = item -> item.targetState() == TargetState.MERGED
+                || (item.targetState() == TargetState.FREE
                         && puts.ttl().apply(item.source()).isPresent());
         List<PlanItem<DirectoryNode>> possible =
                 directories.stream().filter(isPossible).toList();
@@ -115,7 +115,7 @@ public record V2Targets(
         List<Step> steps = new ArrayList<>();
         for (PlanItem<DirectoryNode> item : possible) {
             List<Write> writes = new ArrayList<>();
-            if (item.place() == TargetState.FREE
+            if (item.targetState() == TargetState.FREE
                     && (hasNoSkippedContents.test(item)
                             || needed.contains(item.source().key()))) {
                 writes.add(new DirectoryWrite.Create(

@@ -59,14 +59,14 @@ class ExportAdapterTest {
     void exportsKeysInSameOrderAsEarlierReleases() throws Exception {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
-                TreePath key = name.equals("/a") ? TreePath.of(name).own() : TreePath.of(name);
+                TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
                 source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
-            assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.FLAT_JSON, '/'))))
+            assertThat(names(Exports.contents(ExportAdapter.adapt(source, FileFormat.FLAT_JSON, '/'))))
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");
-            assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.PROPERTIES, '/'))))
+            assertThat(names(Exports.contents(ExportAdapter.adapt(source, FileFormat.PROPERTIES, '/'))))
                     .isSorted();
-            assertThat(ExportAdapter.fit(source, FileFormat.YAML, '/').preview())
+            assertThat(ExportAdapter.adapt(source, FileFormat.YAML, '/').preview())
                     .isEqualTo("""
                     "!a": "v"
                     ? ""

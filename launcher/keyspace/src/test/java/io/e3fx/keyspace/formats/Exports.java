@@ -24,7 +24,7 @@ final class Exports {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
                 source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
-            return ExportAdapter.fit(source, format, separator);
+            return ExportAdapter.adapt(source, format, separator);
         }
     }
 

@@ -25,9 +25,9 @@ class SpoolTest {
                 FileEntry entry = new FileEntry(bytes(random, 20), bytes(random, 10_000), ttl);
                 Spool.Item item = new Spool.Item(bytes(random, 3), random.nextLong(), entry);
                 expected.add(item);
-                spool.add(item.order(), item.rank(), entry);
+                spool.add(item.sortKey(), item.rank(), entry);
             }
-            expected.sort(Comparator.comparing(Spool.Item::order).thenComparingLong(Spool.Item::rank));
+            expected.sort(Comparator.comparing(Spool.Item::sortKey).thenComparingLong(Spool.Item::rank));
             for (int pass = 0; pass < 2; pass++) {
                 List<Spool.Item> actual = new ArrayList<>();
                 spool.forEach(actual::add);

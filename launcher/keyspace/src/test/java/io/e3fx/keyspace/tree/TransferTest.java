@@ -30,22 +30,22 @@ class TransferTest {
     @Test
     void rejectsImpossibleTransfersBeforeReading() {
         assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/a/b"))
-                        .fault(_ -> true))
+                        .validate(_ -> true))
                 .contains(Fault.INTO_ITSELF);
-        assertThat(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/a")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/a")).validate(_ -> true))
                 .contains(Fault.SAME_PLACE);
-        assertThat(Transfer.to(Kind.MOVE, TreePath.ROOT, TreePath.of("/a")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.ROOT, TreePath.of("/a")).validate(_ -> true))
                 .contains(Fault.ROOT);
         assertThat(Transfer.into(Kind.COPY, List.of(TreePath.of("/a/k"), TreePath.of("/b/k")), TreePath.of("/t"), '/')
-                        .fault(_ -> true))
+                        .validate(_ -> true))
                 .contains(Fault.SAME_NAME);
-        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/ab")).fault(_ -> true))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/ab")).validate(_ -> true))
                 .isEmpty();
         assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/a/b"))
-                        .fault(_ -> false))
+                        .validate(_ -> false))
                 .isEmpty();
-        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a").own(), TreePath.of("/a"))
-                        .fault(_ -> false))
+        assertThat(Transfer.to(Kind.MOVE, TreePath.of("/a").asOwnKey(), TreePath.of("/a"))
+                        .validate(_ -> false))
                 .contains(Fault.SAME_PLACE);
     }
 }

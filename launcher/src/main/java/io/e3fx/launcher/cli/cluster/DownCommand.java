@@ -40,7 +40,7 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         String done = known.execute(new ClusterCommand.Down(), NodeRuntime.find());
         context.console().out().println(known.name() + ": " + done);
         return ExitCode.OK;

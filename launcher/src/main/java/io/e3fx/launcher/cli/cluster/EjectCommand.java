@@ -79,7 +79,7 @@ public final class EjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         ClusterSecrets secrets = new ClusterSecrets(status.layout().access());
         if (secrets.isAuthPending()) {
@@ -91,7 +91,7 @@ public final class EjectCommand implements Callable<Integer> {
             secrets.renew(Instant.now());
         }
         NodeRuntime runtime = NodeRuntime.find();
-        List<MemberLayout> wanted = MemberNames.allOr(status, members).stream()
+        List<MemberLayout> wanted = MemberNames.namedOrAll(status, members).stream()
                 .map(ClusterStatus.ObservedMember::member)
                 .toList();
         Ejection ejection = new Ejection(

@@ -90,11 +90,11 @@ public final class EnvCommand implements Callable<Integer> {
         }
         Shell language = shell.orElseGet(() -> Shell.detect(context.environment(), OperatingSystem.current()));
         if (unset) {
-            Stream.concat(VARIABLES.stream(), stale(context.environment(), Security.NONE))
+            Stream.concat(VARIABLES.stream(), staleVariables(context.environment(), Security.NONE))
                     .forEach(name -> context.console().out().println(language.unset(name)));
             return ExitCode.OK;
         }
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
@@ -104,7 +104,7 @@ public final class EnvCommand implements Callable<Integer> {
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
         Security security = status.layout().settings().security();
-        stale(context.environment(), security)
+        staleVariables(context.environment(), security)
                 .forEach(name -> context.console().out().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to the v3 variables. A v3 etcdctl would warn about the v2 variables
         // and print their values, including the password.
@@ -135,7 +135,7 @@ public final class EnvCommand implements Callable<Integer> {
      * Returns the variables to unset before switching clusters: the TLS and login variables that e3fx exported earlier
      * and, if the next cluster has auth, {@code ETCDCTL_PASSWORD}, which would override the root password.
      */
-    static Stream<String> stale(Map<String, String> environment, Security next) {
+    static Stream<String> staleVariables(Map<String, String> environment, Security next) {
         Stream<String> exported = Arrays.stream(
                         environment.getOrDefault(EXPORTED, "").split(","))
                 .filter(name -> name.matches("ETCDCTL_\\w+"));

@@ -18,12 +18,12 @@ final class FaultText {
 
     /** Returns text such as {@code isolated for 58s, clock 5s behind}, or an empty string if there are no faults. */
     static String of(Optional<MemberFaults> reported) {
-        return reported.map(FaultText::words).orElse(List.of()).stream().collect(Collectors.joining(", "));
+        return reported.map(FaultText::describe).orElse(List.of()).stream().collect(Collectors.joining(", "));
     }
 
-    private static List<String> words(MemberFaults reported) {
+    private static List<String> describe(MemberFaults reported) {
         List<String> words = reported.faults().stream()
-                .map(FaultText::words)
+                .map(FaultText::describe)
                 .collect(Collectors.toCollection(java.util.ArrayList::new));
         reported.clientFaults()
                 .forEach(one -> words.add(MemberAdmin.describe(one.fault(), wholeSeconds(one.remaining()))));
@@ -34,7 +34,7 @@ final class FaultText {
         return words;
     }
 
-    private static String words(MemberFault fault) {
+    private static String describe(MemberFault fault) {
         String what = switch (fault.effect()) {
             case Effect.Drop() -> fault.isTotal() ? "isolated" : "partially isolated";
             case Effect.Refuse() -> fault.isTotal() ? "peer calls rejected" : "some peer calls rejected";

@@ -80,9 +80,9 @@ public final class LogsCommand implements Callable<Integer> {
         if (count < 0) {
             throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
         }
-        ClusterStatus status = context.existing(cluster.name()).readStatus();
+        ClusterStatus status = context.existingCluster(cluster.name()).readStatus();
         MergedLogs logs = new MergedLogs(
-                MemberNames.allOr(status, members).stream()
+                MemberNames.namedOrAll(status, members).stream()
                         .map(each -> new LogTail(each.member()))
                         .toList(),
                 (position, prefix) -> context.colours().paint(TONES.get(position % TONES.size()), prefix));

@@ -53,13 +53,13 @@ public final class LsCommand implements Callable<Integer> {
         }
 
         /** How many members have a process, paused or not. */
-        Optional<Long> up() {
+        Optional<Long> upCount() {
             return status.map(cluster -> cluster.members().stream()
                     .filter(member -> member.state().processId().isPresent())
                     .count());
         }
 
-        Optional<Long> members() {
+        Optional<Long> memberCount() {
             return status.map(cluster -> (long) cluster.members().size());
         }
 
@@ -72,7 +72,7 @@ public final class LsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure {
         List<Line> lines = context.clusters().stream().map(LsCommand::line).toList();
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             context.print(
                     List.of(JsonOption.text(lines.stream().map(LsCommand::json).toList())));
         } else if (lines.isEmpty()) {
@@ -102,8 +102,8 @@ public final class LsCommand implements Callable<Integer> {
             table.row(List.of(
                     Cell.of(line.known().name()),
                     Cell.of(label(line.state()), tone(line.state())),
-                    Cell.of(line.up()
-                            .map(up -> up + " of " + line.members().orElseThrow())
+                    Cell.of(line.upCount()
+                            .map(up -> up + " of " + line.memberCount().orElseThrow())
                             .orElse("")),
                     Cell.of(ports(line)),
                     Cell.of(Sizes.text(line.bytes()))));
@@ -141,8 +141,8 @@ public final class LsCommand implements Callable<Integer> {
                 .with("name", line.known().name())
                 .with("state", line.state())
                 .with("ownerPid", line.status().map(ClusterStatus::ownerPid))
-                .with("members", line.members())
-                .with("up", line.up())
+                .with("members", line.memberCount())
+                .with("up", line.upCount())
                 .with("clientUrls", line.status().map(status -> status.layout().endpoints()))
                 .with("folder", line.known().folder())
                 .with("folderBytes", line.bytes())

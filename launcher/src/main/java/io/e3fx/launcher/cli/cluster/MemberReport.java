@@ -29,7 +29,7 @@ import java.util.OptionalLong;
  * @param response absent if the member did not respond
  */
 record MemberReport(
-        ClusterStatus.ObservedMember seen,
+        ClusterStatus.ObservedMember observed,
         boolean isServing,
         Optional<Response> response,
         Optional<MemberFaults> faults)
@@ -43,8 +43,8 @@ record MemberReport(
     static List<MemberReport> of(ClusterStatus cluster) throws ClusterException, InterruptedException {
         try (V2Client client = new V2Client(
                 cluster.layout().endpoints(),
-                options(cluster).withLimits(cluster.layout().access().withHandshake(LIMITS)))) {
-            return FanOut.poll(Scheduler.SYSTEM, cluster.members(), seen -> of(seen, client));
+                options(cluster).withLimits(cluster.layout().access().withHandshakeTimeout(LIMITS)))) {
+            return FanOut.poll(Scheduler.SYSTEM, cluster.members(), observed -> of(observed, client));
         }
     }
 
@@ -56,20 +56,20 @@ record MemberReport(
         }
     }
 
-    private static MemberReport of(ClusterStatus.ObservedMember seen, V2Client client) throws InterruptedException {
-        if (!(seen.state() instanceof ProcessState.Up)) {
-            return new MemberReport(seen, false, Optional.empty(), Optional.empty());
+    private static MemberReport of(ClusterStatus.ObservedMember observed, V2Client client) throws InterruptedException {
+        if (!(observed.state() instanceof ProcessState.Up)) {
+            return new MemberReport(observed, false, Optional.empty(), Optional.empty());
         }
-        Optional<MemberFaults> faults = admin(seen).faults();
-        Endpoint address = seen.member().endpoint();
+        Optional<MemberFaults> faults = admin(observed).faults();
+        Endpoint address = observed.member().endpoint();
         MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
         Optional<Response> response = poller.poll(address);
-        MemberReport report = new MemberReport(seen, false, Optional.empty(), faults);
+        MemberReport report = new MemberReport(observed, false, Optional.empty(), faults);
         try {
             if (response.isPresent()) {
-                report = new MemberReport(seen, client.via(address).isReady(), response, faults);
+                report = new MemberReport(observed, client.via(address).isReady(), response, faults);
                 Response indexed = poller.withIndexes(address, response.get(), KeyRange.ALL);
-                return new MemberReport(seen, report.isServing(), Optional.of(indexed), faults);
+                return new MemberReport(observed, report.isServing(), Optional.of(indexed), faults);
             }
         } catch (EtcdException _) {
             // Return the partial report: the member has stopped responding, or reads require a login.
@@ -86,11 +86,11 @@ record MemberReport(
                 .or(() -> members.stream()
                         .filter(member -> member.response().isPresent())
                         .findFirst());
-        return source.isPresent() ? admin(source.get().seen()).unprotectedKeyspace() : Optional.empty();
+        return source.isPresent() ? admin(source.get().observed()).unprotectedKeyspace() : Optional.empty();
     }
 
-    private static MemberAdmin admin(ClusterStatus.ObservedMember seen) {
-        return new MemberAdmin(seen.member(), seen.member().access().withHandshake(LIMITS));
+    private static MemberAdmin admin(ClusterStatus.ObservedMember observed) {
+        return new MemberAdmin(observed.member(), observed.member().access().withHandshakeTimeout(LIMITS));
     }
 
     @Override
@@ -112,7 +112,7 @@ record MemberReport(
     }
 
     String name() {
-        return seen.member().name();
+        return observed.member().name();
     }
 
     Optional<String> role() {

@@ -54,14 +54,14 @@ public final class PsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus seen = known.readStatus();
         StorageStatus storage = known.storage(seen);
         List<Line> lines = MemberReport.of(seen).stream().map(PsCommand::line).toList();
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             NodeRuntime runtime = NodeRuntime.find();
             context.print(List.of(JsonOption.text(lines.stream()
-                    .map(line -> json(line, seen.layout(), runtime).and(StorageReport.json(storage)))
+                    .map(line -> json(line, seen.layout(), runtime).withAll(StorageReport.json(storage)))
                     .toList())));
         } else {
             context.print(table(lines).lines(context.colours()));
@@ -72,7 +72,7 @@ public final class PsCommand implements Callable<Integer> {
     }
 
     private static Line line(MemberReport report) {
-        Optional<Long> pid = report.seen().state().processId();
+        Optional<Long> pid = report.observed().state().processId();
         return new Line(
                 report,
                 pid.map(ProcessMemory::residentBytes).orElse(OptionalLong.empty()),
@@ -85,7 +85,7 @@ public final class PsCommand implements Callable<Integer> {
         Table table = new Table("Name", "Command", "State", "Role", "Term", "Raft index", "Memory", "Uptime", "Ports");
         for (Line line : lines) {
             MemberReport report = line.report();
-            MemberPorts ports = report.seen().member().ports();
+            MemberPorts ports = report.observed().member().ports();
             table.row(List.of(
                     Cell.of(report.name()),
                     Cell.of("node --name " + report.name() + " ..."),
@@ -114,7 +114,7 @@ public final class PsCommand implements Callable<Integer> {
 
     /** Returns the label of the member's state, using docker-compose's terms where they apply. */
     static String state(MemberReport report) {
-        return switch (report.seen().state()) {
+        return switch (report.observed().state()) {
             case ProcessState.Up _ when report.isServing() -> "Up";
             case ProcessState.Up _ when report.response().isPresent() -> "Up (no leader)";
             case ProcessState.Up _ -> "Up (not responding)";
@@ -126,7 +126,7 @@ public final class PsCommand implements Callable<Integer> {
     }
 
     static AnsiColours.Tone tone(MemberReport report) {
-        return switch (report.seen().state()) {
+        return switch (report.observed().state()) {
             case ProcessState.Up _ ->
                 report.isServing() && FaultText.of(report.faults()).isEmpty()
                         ? AnsiColours.Tone.GOOD
@@ -139,7 +139,7 @@ public final class PsCommand implements Callable<Integer> {
 
     /** Returns the value of the JSON field {@code state}. */
     static String jsonState(MemberReport report) {
-        return switch (report.seen().state()) {
+        return switch (report.observed().state()) {
             case ProcessState.Up _ -> report.isServing() ? "up" : "unready";
             case ProcessState.Paused _ -> "paused";
             case ProcessState.Stopped _ -> "stopped";
@@ -149,13 +149,15 @@ public final class PsCommand implements Callable<Integer> {
 
     /** Returns the cause of the member's crash, for the JSON field {@code lastWords}. */
     static Optional<String> failureMessage(MemberReport report) {
-        return report.seen().state() instanceof ProcessState.Failed failed ? failed.failureMessage() : Optional.empty();
+        return report.observed().state() instanceof ProcessState.Failed failed
+                ? failed.failureMessage()
+                : Optional.empty();
     }
 
     private static JsonObject json(Line line, ClusterLayout layout, NodeRuntime runtime) {
         MemberReport report = line.report();
-        ProcessState state = report.seen().state();
-        var member = report.seen().member();
+        ProcessState state = report.observed().state();
+        var member = report.observed().member();
         return JsonObject.EMPTY
                 .with("name", report.name())
                 .with("command", NodeCommand.of(runtime, layout, member).arguments())
@@ -165,7 +167,7 @@ public final class PsCommand implements Callable<Integer> {
                 .with("role", report.role())
                 .with("raftTerm", report.raftTerm())
                 .with("raftIndex", report.raftIndex())
-                .and(FaultText.json(report.faults()))
+                .withAll(FaultText.json(report.faults()))
                 .with("memoryBytes", line.memoryBytes())
                 .with("uptimeSeconds", line.uptime().map(Duration::toSeconds))
                 .with("clientUrl", member.endpoint())

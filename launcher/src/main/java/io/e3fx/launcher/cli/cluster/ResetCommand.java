@@ -43,7 +43,7 @@ public final class ResetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         yes.confirmWipe(context, known);
         if (forget) {
             known.wipe(KnownCluster.Extent.EVERYTHING);

@@ -135,7 +135,8 @@ public final class RunCommand implements Callable<Integer> {
 
     private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
-        EnvCommand.stale(context.environment(), layout.settings().security()).forEach(builder.environment()::remove);
+        EnvCommand.staleVariables(context.environment(), layout.settings().security())
+                .forEach(builder.environment()::remove);
         builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isProcessConsole()) {

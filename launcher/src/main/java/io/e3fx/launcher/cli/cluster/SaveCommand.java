@@ -61,7 +61,7 @@ public final class SaveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         if (Files.isRegularFile(file)) {
             yes.confirm(context, "the contents of " + file);
         } else if (Files.exists(file) || !Files.isDirectory(file.resolveSibling("."))) {

@@ -73,14 +73,14 @@ public final class StatusCommand implements Callable<Integer> {
             if (!status.isRunning()) {
                 return Health.STOPPED;
             }
-            long serving = serving();
+            long serving = servingCount();
             if (serving == 0) {
                 return Health.NO_LEADER;
             }
             return serving == members.size() && storage.problems().isEmpty() ? Health.HEALTHY : Health.DEGRADED;
         }
 
-        long serving() {
+        long servingCount() {
             return members.stream().filter(MemberReport::isServing).count();
         }
 
@@ -107,12 +107,12 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         List<MemberReport> members = MemberReport.of(status);
         Report report =
                 new Report(known, status, members, MemberReport.unprotectedKeyspace(members), known.storage(status));
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             context.console().out().println(JsonOption.text(json(report)));
         } else {
             context.print(lines(report, context.colours()));
@@ -164,7 +164,7 @@ public final class StatusCommand implements Callable<Integer> {
     private static String verdict(Report report, AnsiColours colours) {
         int all = report.members().size();
         String serve = all == 1 ? " member ready" : " members ready";
-        String count = report.serving() + " of " + all + serve;
+        String count = report.servingCount() + " of " + all + serve;
         return switch (report.health()) {
             case HEALTHY -> colours.paint(AnsiColours.Tone.GOOD, "healthy") + ", " + count;
             case DEGRADED -> {
@@ -216,14 +216,14 @@ public final class StatusCommand implements Callable<Integer> {
                 .with("unprotectedKeyspace", report.unprotectedKeyspace())
                 .with("v3Bytes", report.storage().quota().map(SpaceQuota::usedBytes))
                 .with("v3QuotaBytes", report.storage().quota().map(SpaceQuota::quotaBytes))
-                .and(StorageReport.json(report.storage()));
+                .withAll(StorageReport.json(report.storage()));
     }
 
     private static JsonObject json(MemberReport member) {
         return JsonObject.EMPTY
                 .with("name", member.name())
                 .with("state", PsCommand.jsonState(member))
-                .and(FaultText.json(member.faults()))
+                .withAll(FaultText.json(member.faults()))
                 .with("lastWords", PsCommand.failureMessage(member));
     }
 

@@ -18,7 +18,7 @@ final class StorageReport {
     static List<String> problems(StorageStatus storage, AnsiColours colours) {
         List<String> lines = new ArrayList<>();
         for (MachineFinding problem : storage.problems()) {
-            lines.add(colours.paint(AnsiColours.Tone.BAD, problem.what()));
+            lines.add(colours.paint(AnsiColours.Tone.BAD, problem.message()));
             problem.remedy().ifPresent(remedy -> lines.add("  " + remedy));
         }
         return lines;

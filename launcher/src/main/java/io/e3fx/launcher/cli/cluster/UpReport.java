@@ -45,7 +45,7 @@ public final class UpReport implements ClusterListener {
     // How long to delay reporting a member's exit, in case it was caused by a Ctrl+C that also ends this process.
     private static final int INTERRUPT_GRACE_MILLIS = 500;
     private static final String ETCDCTL_DEFAULT_ENDPOINT = "http://127.0.0.1:2379";
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** What happens to the members when the command exits. */
     enum OnExit {
@@ -59,14 +59,14 @@ public final class UpReport implements ClusterListener {
     private final Console console;
     private final Shell shell;
     private final AnsiColours colours;
-    private final boolean isInPlace;
+    private final boolean redrawsInPlace;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile boolean failed;
 
     // Guarded by this.
     private final Checklist checklist = new Checklist();
     private final RedrawnLines redrawn;
-    private final List<ClusterEvent> early = new ArrayList<>();
+    private final List<ClusterEvent> earlyEvents = new ArrayList<>();
     private List<String> storageProblems = List.of();
     private String leader = "";
     private boolean isHeaderPrinted;
@@ -77,7 +77,7 @@ public final class UpReport implements ClusterListener {
         this.console = context.console();
         this.shell = Shell.detect(context.environment(), OperatingSystem.current());
         this.colours = context.colours();
-        this.isInPlace = AnsiColours.canMove(console, context.environment());
+        this.redrawsInPlace = AnsiColours.canMoveCursor(console, context.environment());
         this.redrawn = new RedrawnLines(console.out());
     }
 
@@ -94,7 +94,7 @@ public final class UpReport implements ClusterListener {
         checklist.begin(layout);
         isHeaderPrinted = true;
         redraw();
-        early.forEach(this::report);
+        earlyEvents.forEach(this::report);
     }
 
     /** Reports the heap size that was selected to fit a snapshot's data. */
@@ -107,7 +107,7 @@ public final class UpReport implements ClusterListener {
     @Override
     public void onEvent(ClusterEvent event) {
         if (event instanceof ClusterEvent.Died death) {
-            if (isExpected()) {
+            if (awaitStopping()) {
                 return;
             }
             report(death);
@@ -118,7 +118,7 @@ public final class UpReport implements ClusterListener {
 
     private synchronized void report(ClusterEvent event) {
         if (!isHeaderPrinted) {
-            early.add(event);
+            earlyEvents.add(event);
             return;
         }
         if (event instanceof ClusterEvent.LeaderKnown(String name)) {
@@ -133,10 +133,10 @@ public final class UpReport implements ClusterListener {
         }
         if (isServing) {
             printWithTime(EventText.of(event));
-            if (isLoss(event) && !quorum.get().hasMajority()) {
+            if (isMemberLoss(event) && !quorum.get().hasMajority()) {
                 printWithTime(quorum.get().message());
             }
-        } else if (isInPlace) {
+        } else if (redrawsInPlace) {
             redraw();
         } else {
             console.out().println("  " + EventText.of(event));
@@ -144,11 +144,11 @@ public final class UpReport implements ClusterListener {
     }
 
     private void printWithTime(String line) {
-        console.out().println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + "  " + line);
+        console.out().println(LocalTime.now(ZoneId.systemDefault()).format(TIME_FORMAT) + "  " + line);
     }
 
     /** Returns whether a member became unavailable without a graceful stop. */
-    private static boolean isLoss(ClusterEvent event) {
+    private static boolean isMemberLoss(ClusterEvent event) {
         return event instanceof ClusterEvent.Died || event instanceof ClusterEvent.Paused;
     }
 
@@ -158,7 +158,7 @@ public final class UpReport implements ClusterListener {
     }
 
     private void redraw() {
-        if (isInPlace) {
+        if (redrawsInPlace) {
             redrawn.show(checklist.lines(colours));
         }
     }
@@ -333,7 +333,7 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Waits briefly and returns whether this process is shutting down, in which case member exits are expected. */
-    private boolean isExpected() {
+    private boolean awaitStopping() {
         try {
             return stopping.await(INTERRUPT_GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {

@@ -76,14 +76,14 @@ public record CommandContext(Console console, Map<String, String> environment, C
      *
      * @throws CommandFailure if it does not exist; the message suggests a similar name
      */
-    public KnownCluster existing(Optional<String> named) throws CommandFailure {
+    public KnownCluster existingCluster(Optional<String> named) throws CommandFailure {
         KnownCluster cluster = cluster(named);
         if (cluster.exists()) {
             return cluster;
         }
         String name = cluster.name();
         List<String> names = clusters().stream().map(KnownCluster::name).toList();
-        String hint = SimilarWord.to(name, names)
+        String hint = SimilarWord.closest(name, names)
                 .map(near -> ": did you mean '" + near + "'?")
                 .orElseGet(() -> ": start it with '"
                         + ClusterName.commandLine("up", name)

@@ -12,7 +12,7 @@ public final class JsonOption {
     @Option(names = "--json", description = "Print JSON; docs/commands.md describes the fields.")
     private boolean wanted;
 
-    public boolean isWanted() {
+    public boolean isEnabled() {
         return wanted;
     }
 

@@ -62,7 +62,7 @@ public final class LoginOptions {
                 ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
         TlsFiles files = local.map(LocalAccess::tlsFiles)
                 .filter(TlsFiles::isConfigured)
-                .map(this::overriding)
+                .map(this::applyTlsOverrides)
                 .orElseGet(this::tlsFiles);
         if (files.isNeededFor(members)) {
             options = options.withTls(files.context()).withCertificateUser(files.commonName(""));
@@ -74,7 +74,7 @@ public final class LoginOptions {
         return login.isPresent() ? options.withCredentials(credentials(login.get())) : options;
     }
 
-    private TlsFiles overriding(TlsFiles own) {
+    private TlsFiles applyTlsOverrides(TlsFiles own) {
         return new TlsFiles(
                 caFile.map(Path::of).or(own::trustedCa),
                 certFile.map(Path::of).or(own::certificate),

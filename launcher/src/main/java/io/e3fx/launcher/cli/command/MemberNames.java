@@ -22,13 +22,13 @@ public final class MemberNames {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "unknown member '" + name + "'"
-                                + SimilarWord.to(name, names)
+                                + SimilarWord.closest(name, names)
                                         .map(near -> ": did you mean '" + near + "'?")
                                         .orElse(": the members are " + String.join(", ", names))));
     }
 
     /** Returns the named members without duplicates, or all members if {@code names} is empty. */
-    public static List<ClusterStatus.ObservedMember> allOr(ClusterStatus status, List<String> names)
+    public static List<ClusterStatus.ObservedMember> namedOrAll(ClusterStatus status, List<String> names)
             throws CommandFailure {
         if (names.isEmpty()) {
             return status.members();

@@ -83,7 +83,7 @@ public final class TargetOptions {
             }
             return target(endpoints.get(), parse(endpoints.get()), Optional.empty());
         }
-        KnownCluster known = context.existing(cluster);
+        KnownCluster known = context.existingCluster(cluster);
         ClusterStatus status = known.readStatus();
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);

@@ -33,7 +33,7 @@ record BashScript(Completion completion) {
         completion.nodes().forEach(node -> lines.add(node(node)));
         lines.add("    esac");
         lines.add("    case \"$path $before\" in");
-        lines.addAll(completion.values(value -> "options= " + assign(List.of(), value)));
+        lines.addAll(completion.valueCases(value -> "options= " + assign(List.of(), value)));
         lines.addAll(List.of(
                 "    esac",
                 "    [[ $current == -* ]] && choices=$options",

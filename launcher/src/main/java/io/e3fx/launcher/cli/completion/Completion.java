@@ -122,7 +122,7 @@ public final class Completion {
      *
      * @param what returns the shell code that completes a value
      */
-    List<String> values(Function<Value, String> what) {
+    List<String> valueCases(Function<Value, String> what) {
         List<String> cases = new ArrayList<>();
         for (CommandNode node : nodes) {
             for (CommandOption option : node.options()) {
@@ -140,7 +140,7 @@ public final class Completion {
         boolean isEtcdctl = ETCDCTL.contains(path.split(" ", 2)[0]);
         List<CommandOption> options = spec.options().stream()
                 .filter(option -> !option.hidden())
-                .map(option -> choice(option, isEtcdctl))
+                .map(option -> commandOption(option, isEtcdctl))
                 .toList();
         Value operand = spec.positionalParameters().stream()
                 .findFirst()
@@ -149,15 +149,15 @@ public final class Completion {
         Map<String, String> commands = new TreeMap<>();
         nodes.add(new CommandNode(path, commands, options, operand));
         line.getSubcommands().forEach((name, child) -> {
-            commands.put(name, first(child.getCommandSpec().usageMessage().description()));
+            commands.put(name, summary(child.getCommandSpec().usageMessage().description()));
             collect(child, path.isEmpty() ? name : path + " " + name);
         });
     }
 
-    private static CommandOption choice(OptionSpec option, boolean isEtcdctl) {
+    private static CommandOption commandOption(OptionSpec option, boolean isEtcdctl) {
         return new CommandOption(
                 List.of(option.names()),
-                first(option.description()),
+                summary(option.description()),
                 option.arity().max() == 0 ? Optional.empty() : Optional.of(value(option, isEtcdctl)));
     }
 
@@ -182,7 +182,7 @@ public final class Completion {
         return argument.paramLabel().equals(MEMBER_LABEL) ? new Value.Members() : new Value.Nothing();
     }
 
-    private static String first(String[] description) {
+    private static String summary(String[] description) {
         return Arrays.stream(description).findFirst().orElse("").replaceFirst("[.:]$", "");
     }
 

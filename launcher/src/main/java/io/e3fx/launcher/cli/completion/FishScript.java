@@ -21,14 +21,14 @@ record FishScript(Completion completion) {
         lines.add("complete -c " + program + " -f");
         for (CommandNode node : completion.nodes()) {
             node.commands()
-                    .forEach((word, description) ->
-                            lines.add(at(node) + " -a " + Quoting.fish(word) + described(description)));
-            String operand = offer(node.operand());
+                    .forEach((word, description) -> lines.add(
+                            completePrefix(node) + " -a " + Quoting.fish(word) + descriptionFlag(description)));
+            String operand = candidatesFlag(node.operand());
             if (!operand.isEmpty()) {
-                lines.add(at(node) + operand);
+                lines.add(completePrefix(node) + operand);
             }
             for (CommandOption option : node.options()) {
-                lines.add(at(node) + names(option) + value(option) + described(option));
+                lines.add(completePrefix(node) + names(option) + value(option) + descriptionFlag(option));
             }
         }
         return lines;
@@ -68,23 +68,23 @@ record FishScript(Completion completion) {
                 "end");
     }
 
-    private String at(CommandNode node) {
+    private String completePrefix(CommandNode node) {
         String program = completion.program();
         String path = node.path().isEmpty() ? "" : " " + node.path();
         return "complete -c " + program + " -n " + Quoting.fish("__" + program + "_path '" + path + "'");
     }
 
-    private static String described(CommandOption option) {
-        return described(option.description());
+    private static String descriptionFlag(CommandOption option) {
+        return descriptionFlag(option.description());
     }
 
-    private static String described(String description) {
+    private static String descriptionFlag(String description) {
         return description.isEmpty() ? "" : " -d " + Quoting.fish(description);
     }
 
     private String value(CommandOption option) {
         return option.value()
-                .map(value -> " -r" + (isFile(value) ? "" : " -f") + offer(value))
+                .map(value -> " -r" + (isFile(value) ? "" : " -f") + candidatesFlag(value))
                 .orElse("");
     }
 
@@ -92,7 +92,7 @@ record FishScript(Completion completion) {
         return value instanceof Value.Files;
     }
 
-    private String offer(Value value) {
+    private String candidatesFlag(Value value) {
         String program = completion.program();
         return switch (value) {
             case Value.Nothing() -> "";

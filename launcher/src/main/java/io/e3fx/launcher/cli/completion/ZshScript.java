@@ -39,7 +39,7 @@ record ZshScript(Completion completion) {
         completion.nodes().forEach(node -> lines.addAll(node(node)));
         lines.add("    esac");
         lines.add("    case \"$at $before\" in");
-        lines.addAll(completion.values(value -> "choices=() options=() " + takes(value)));
+        lines.addAll(completion.valueCases(value -> "choices=() options=() " + takes(value)));
         lines.addAll(end(program));
         return lines;
     }
@@ -72,10 +72,10 @@ record ZshScript(Completion completion) {
         lines.add("            " + takes(node.operand()));
         node.commands()
                 .forEach((word, description) ->
-                        lines.add("            choices+=(" + described(word, description) + ")"));
+                        lines.add("            choices+=(" + describeEntry(word, description) + ")"));
         for (CommandOption option : node.options()) {
             for (String name : option.names()) {
-                lines.add("            options+=(" + described(name, option.description()) + ")");
+                lines.add("            options+=(" + describeEntry(name, option.description()) + ")");
             }
         }
         lines.add("            ;;");
@@ -93,7 +93,7 @@ record ZshScript(Completion completion) {
         };
     }
 
-    private static String described(String word, String description) {
+    private static String describeEntry(String word, String description) {
         return Quoting.sh(word.replace(":", "\\:") + ":" + description);
     }
 }

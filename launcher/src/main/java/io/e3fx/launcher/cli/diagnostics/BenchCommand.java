@@ -144,9 +144,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-        Rounds wanted = wanted();
-        List<Target> targets = new ArrayList<>(List.of(first()));
-        compared.ifPresent(urls -> targets.add(parsed("--compare", urls)));
+        Rounds wanted = validatedRounds();
+        List<Target> targets = new ArrayList<>(List.of(firstTarget()));
+        compared.ifPresent(urls -> targets.add(parseTarget("--compare", urls)));
         for (Target each : targets) {
             confirm(each.members());
         }
@@ -170,7 +170,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private Rounds wanted() {
+    private Rounds validatedRounds() {
         if (api != 2 && api != 3) {
             throw usageError("--api must be 2 or 3");
         }
@@ -193,7 +193,7 @@ public final class BenchCommand implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    private Target parsed(String option, String urls) {
+    private Target parseTarget(String option, String urls) {
         try {
             return new Target(Endpoint.parseList(urls), ClientOptions.defaults());
         } catch (IllegalArgumentException e) {
@@ -201,14 +201,14 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private Target first() throws CommandFailure, ClusterException, IOException {
+    private Target firstTarget() throws CommandFailure, ClusterException, IOException {
         if (endpoints.isPresent()) {
             if (cluster.name().isPresent()) {
                 throw usageError("specify either a local cluster or --endpoints, not both");
             }
-            return parsed("--endpoints", endpoints.get());
+            return parseTarget("--endpoints", endpoints.get());
         }
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
@@ -256,14 +256,14 @@ public final class BenchCommand implements Callable<Integer> {
     private List<Measured> plan(List<MeasuredCluster> clusters) {
         List<Load> selected = List.of(loads);
         for (Load load : selected) {
-            if (!clusters.stream().allMatch(cluster -> cluster.has(load))) {
+            if (!clusters.stream().allMatch(cluster -> cluster.supports(load))) {
                 throw usageError("the endpoints include no follower, which is required for " + load);
             }
         }
         if (selected.isEmpty()) {
             selected = Arrays.stream(Load.values())
                     .filter(load -> load.isSupportedBy(api()))
-                    .filter(load -> clusters.stream().allMatch(each -> each.has(load)))
+                    .filter(load -> clusters.stream().allMatch(each -> each.supports(load)))
                     .toList();
         }
         List<Measured> plan = new ArrayList<>();
@@ -279,7 +279,7 @@ public final class BenchCommand implements Callable<Integer> {
     private void measure(List<MeasuredCluster> clusters, List<Measured> plan, Rounds wanted)
             throws IOException, InterruptedException {
         PrintStream out = context.console().out();
-        if (!json.isWanted()) {
+        if (!json.isEnabled()) {
             for (MeasuredCluster cluster : clusters) {
                 out.println("Writing keys under " + MeasuredCluster.PREFIX + " through the leader, " + cluster.leader()
                         + ". They are deleted afterwards.");
@@ -291,11 +291,11 @@ public final class BenchCommand implements Callable<Integer> {
             Measured measured =
                     new Measured(line.load, line.connections, wanted.measure(clusters, line.load, line.connections));
             all.add(measured);
-            if (!json.isWanted()) {
+            if (!json.isEnabled()) {
                 out.println(text(measured));
             }
         }
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             out.println(JsonOption.text(all.stream().map(BenchCommand::json).toList()));
         }
     }

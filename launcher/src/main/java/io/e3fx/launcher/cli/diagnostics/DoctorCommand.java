@@ -92,7 +92,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, IOException, InterruptedException {
         List<MachineFinding> findings = endpoints.isPresent() ? examine(endpoints.get()) : checkMachine();
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             context.print(List.of(
                     JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
         } else {
@@ -150,7 +150,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     + found.check()
                     + " ".repeat(widest - found.check().length())
                     + "  "
-                    + found.what());
+                    + found.message());
             found.remedy().ifPresent(remedy -> lines.add(" ".repeat(widest + 8) + remedy));
         }
         return lines;
@@ -168,7 +168,7 @@ public final class DoctorCommand implements Callable<Integer> {
         return JsonObject.EMPTY
                 .with("check", found.check())
                 .with("verdict", found.verdict())
-                .with("what", found.what())
+                .with("what", found.message())
                 .with("remedy", found.remedy());
     }
 }

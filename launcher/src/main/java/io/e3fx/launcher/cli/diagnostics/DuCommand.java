@@ -94,7 +94,7 @@ public final class DuCommand implements Callable<Integer> {
         Optional<Path> snapshot = file.isPresent() ? file : fileInPlaceOfName();
         DuReport report = new DuReport(
                 snapshot.isPresent() ? read(snapshot.get()) : scan(target.resolve(cluster.name())), depth, top);
-        context.print(json.isWanted() ? List.of(JsonOption.text(report.json())) : report.lines(context.colours()));
+        context.print(json.isEnabled() ? List.of(JsonOption.text(report.json())) : report.lines(context.colours()));
         return ExitCode.OK;
     }
 

@@ -89,10 +89,10 @@ public final class ExperimentCommand implements Callable<Integer> {
                     spec.commandLine(), "--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
         }
         if (name.isEmpty()) {
-            context.print(json.isWanted() ? List.of(ExperimentJson.list()) : table());
+            context.print(json.isEnabled() ? List.of(ExperimentJson.list()) : table());
             return ExitCode.OK;
         }
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         if (!known.readStatus().isRunning()) {
             throw CommandFailure.notRunning(known);
         }
@@ -115,10 +115,11 @@ public final class ExperimentCommand implements Callable<Integer> {
 
     private int run(KnownCluster known, Experiment experiment) {
         List<ExperimentEvent> events = new ArrayList<>();
-        if (!json.isWanted()) {
+        if (!json.isEnabled()) {
             context.print(List.of("Expected: " + ExperimentText.expectation(experiment)));
         }
-        Outcome outcome = new ExperimentRun(known, experiment, hold, json.isWanted() ? events::add : this::print).run();
+        Outcome outcome =
+                new ExperimentRun(known, experiment, hold, json.isEnabled() ? events::add : this::print).run();
         int status = switch (outcome) {
             case Outcome.Completed(var isAsExpected) -> isAsExpected ? ExitCode.OK : ExitCode.UNEXPECTED;
             case Outcome.ClusterStopped _ -> ExitCode.NOT_RUNNING;
@@ -126,7 +127,7 @@ public final class ExperimentCommand implements Callable<Integer> {
         };
         // Print the result here instead of throwing an exception, because after Ctrl+C the process exits as soon as
         // this method returns.
-        if (json.isWanted()) {
+        if (json.isEnabled()) {
             context.print(List.of(ExperimentJson.report(experiment, events, outcome, known.name())));
         } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {
             context.print(List.of(ExperimentText.outcome(outcome, known.name())));

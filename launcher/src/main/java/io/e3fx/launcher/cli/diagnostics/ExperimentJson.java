@@ -55,7 +55,7 @@ final class ExperimentJson {
         for (String field : EVENT_FIELDS) {
             json = json.with(field, JsonObject.NULL);
         }
-        return json.and(
+        return json.withAll(
                 switch (event) {
                     case ExperimentEvent.ActionStarted(var _, var action, var member) -> event(action, member);
                     case ExperimentEvent.Holding(var _, var remaining) ->

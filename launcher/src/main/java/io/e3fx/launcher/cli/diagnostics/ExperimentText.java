@@ -31,7 +31,7 @@ final class ExperimentText {
     static String event(ExperimentEvent event) {
         return switch (event) {
             case ExperimentEvent.ActionStarted(var _, var action, var member) -> action(action, member);
-            case ExperimentEvent.Holding(var _, var remaining) -> "Holding for " + time(remaining);
+            case ExperimentEvent.Holding(var _, var remaining) -> "Holding for " + formatDuration(remaining);
             case ExperimentEvent.Observed(var _, var observation, var _) -> observation(observation);
         };
     }
@@ -41,7 +41,7 @@ final class ExperimentText {
             case KILL -> "Killing " + member;
             case STOP -> "Stopping " + member;
             case PARTITION -> "Partitioning " + member + " from the other members";
-            case DELAY -> "Delaying the peer traffic of " + member + " by " + time(Experiment.DELAY);
+            case DELAY -> "Delaying the peer traffic of " + member + " by " + formatDuration(Experiment.DELAY);
             case WIPE -> "Wiping " + member + " and adding it again";
             case START -> "Starting " + member;
             case HEAL -> "Healing " + member;
@@ -52,18 +52,18 @@ final class ExperimentText {
         return switch (observation) {
             case Observation.Leader(var member, var term) -> member + " is the leader in term " + term;
             case Observation.Elected(var member, var term, var after) ->
-                member + " was elected in term " + term + " after " + time(after);
+                member + " was elected in term " + term + " after " + formatDuration(after);
             case Observation.NoLeader() -> "There is no leader";
             case Observation.Request(var member, var operation, var isServed, var took) ->
                 "A " + operation.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on " + member
-                        + (isServed ? " succeeded in " : " did not succeed within ") + time(took);
+                        + (isServed ? " succeeded in " : " did not succeed within ") + formatDuration(took);
             case Observation.ReadsSkipped() -> "Reads were not measured, because auth is enabled";
             case Observation.Writes(var acknowledged, var failed, var longestWait) ->
                 "Writes: " + acknowledged + " acknowledged, " + failed + " failed or timed out; longest wait "
-                        + time(longestWait);
+                        + formatDuration(longestWait);
             case Observation.Lag(var member, var entries) ->
                 member + " lagged by up to " + entries + (entries == 1 ? " Raft entry" : " Raft entries");
-            case Observation.CaughtUp(var member, var after) -> member + " caught up after " + time(after);
+            case Observation.CaughtUp(var member, var after) -> member + " caught up after " + formatDuration(after);
             case Observation.Rejoined(var member, var id) -> member + " rejoined with ID " + id;
         };
     }
@@ -110,7 +110,7 @@ final class ExperimentText {
         };
     }
 
-    private static String time(Duration time) {
+    private static String formatDuration(Duration time) {
         return time.toMillis() < 1000 ? time.toMillis() + " ms" : seconds(time);
     }
 

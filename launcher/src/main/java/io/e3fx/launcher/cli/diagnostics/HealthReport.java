@@ -36,26 +36,29 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
 
     /** The command line's own texts. They override the texts in {@link #FINDINGS} that refer to the app. */
-    private static final ResourceBundle OWN = ResourceBundle.getBundle("io.e3fx.launcher.health.doctor", Locale.ROOT);
+    private static final ResourceBundle DOCTOR_TEXTS =
+            ResourceBundle.getBundle("io.e3fx.launcher.health.doctor", Locale.ROOT);
 
     List<MachineFinding> examine(List<Endpoint> members, Duration window, boolean checksConsistency)
             throws InterruptedException {
         List<MachineFinding> rows = new ArrayList<>();
         String step = "connection";
         try (V3Client client = new V3Client(members, options)) {
-            Observations seen = new Examination(client, new FactsReader(options, metricsUrl), options.scheduler())
+            Observations observations = new Examination(
+                            client, new FactsReader(options, metricsUrl), options.scheduler())
                     .run(window, clientCertificate);
-            seen.findings().forEach(finding -> rows.add(row(finding)));
+            observations.findings().forEach(finding -> rows.add(row(finding)));
 
-            seen.cluster()
+            observations
+                    .cluster()
                     .members()
-                    .forEach(member -> Optional.ofNullable(seen.facts().get(member.id()))
+                    .forEach(member -> Optional.ofNullable(observations.facts().get(member.id()))
                             .map(MemberFacts::metrics)
-                            .filter(metrics -> metrics.isCurrent(seen.now()))
-                            .ifPresent(metrics -> rows.add(row(seen, member, metrics))));
+                            .filter(metrics -> metrics.isCurrent(observations.now()))
+                            .ifPresent(metrics -> rows.add(row(observations, member, metrics))));
             if (checksConsistency) {
                 step = "consistency";
-                rows.add(row(new ConsistencyCheck(client.maintenance(), seen.cluster()).run()));
+                rows.add(row(new ConsistencyCheck(client.maintenance(), observations.cluster()).run()));
             }
         } catch (EtcdException failure) {
             rows.add(
@@ -79,8 +82,9 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
         return new MachineFinding(text.cause(), verdict, text.title(), Optional.of(text.remedy()));
     }
 
-    private MachineFinding row(Observations seen, ObservedMember member, MetricsWindow metrics) {
-        Verdict verdict = seen.performance(member::equals)
+    private MachineFinding row(Observations observations, ObservedMember member, MetricsWindow metrics) {
+        Verdict verdict = observations
+                .performance(member::equals)
                 .min(Comparator.comparing(Finding::severity))
                 .map(worst -> row(worst).verdict())
                 .orElse(Verdict.OK);
@@ -95,7 +99,8 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
     }
 
     private static String text(String name, Object... arguments) {
-        return new MessageFormat((OWN.containsKey(name) ? OWN : FINDINGS).getString(name), Locale.ROOT)
+        return new MessageFormat(
+                        (DOCTOR_TEXTS.containsKey(name) ? DOCTOR_TEXTS : FINDINGS).getString(name), Locale.ROOT)
                 .format(arguments);
     }
 }

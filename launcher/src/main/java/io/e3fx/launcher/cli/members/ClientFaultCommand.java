@@ -95,7 +95,7 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
 
     @Override
     ClusterCommand command() {
-        allowIf("--for", kind.lasts());
+        allowIf("--for", kind.hasDuration());
         allowIf("--by", kind == Kind.DELAY);
         allowIf("--prefix", kind.takesPrefix());
         allowIf("--lease", kind == Kind.EXPIRE_LEASES);
@@ -110,7 +110,7 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
             throw new ParameterException(
                     spec.commandLine(), "--prefix must have at most " + MAX_PREFIX_BYTES + " bytes");
         }
-        Duration delay = kind == Kind.DELAY ? within("--by", by, ClientFault.MAX_DELAY) : Duration.ZERO;
+        Duration delay = kind == Kind.DELAY ? requireInRange("--by", by, ClientFault.MAX_DELAY) : Duration.ZERO;
         return new ClusterCommand.Inject(member, new ClientFault(kind, prefix, delay, lease.orElse("")), duration());
     }
 

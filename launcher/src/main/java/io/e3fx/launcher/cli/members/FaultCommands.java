@@ -50,10 +50,10 @@ public final class FaultCommands {
         }
 
         final Duration duration() {
-            return within("--for", time, ClientFault.MAX_DURATION);
+            return requireInRange("--for", time, ClientFault.MAX_DURATION);
         }
 
-        final Duration within(String option, Duration value, Duration max) {
+        final Duration requireInRange(String option, Duration value, Duration max) {
             if (value.isPositive() && value.compareTo(max) <= 0) {
                 return value;
             }
@@ -120,7 +120,7 @@ public final class FaultCommands {
 
         @Override
         ClusterCommand command() {
-            return new ClusterCommand.Slow(member, within("--by", by, ClientFault.MAX_DELAY), duration());
+            return new ClusterCommand.Slow(member, requireInRange("--by", by, ClientFault.MAX_DELAY), duration());
         }
     }
 

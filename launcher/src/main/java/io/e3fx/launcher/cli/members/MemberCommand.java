@@ -46,7 +46,7 @@ abstract class MemberCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         validate();
-        KnownCluster known = context.existing(cluster.name());
+        KnownCluster known = context.existingCluster(cluster.name());
         run(known, known.readStatus());
         return ExitCode.OK;
     }

@@ -37,7 +37,7 @@ public final class AnsiColours {
     }
 
     /** Returns whether the terminal supports cursor movement, so that lines can be redrawn. */
-    public static boolean canMove(Console console, Map<String, String> environment) {
+    public static boolean canMoveCursor(Console console, Map<String, String> environment) {
         return console.isTerminal() && !isDumb(environment);
     }
 

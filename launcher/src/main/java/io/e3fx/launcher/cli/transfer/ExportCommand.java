@@ -105,8 +105,8 @@ public final class ExportCommand implements Callable<Integer> {
             long revision = source.read(client.keys()).orElse(0);
             context.progress("");
             try (Export export = format.isEmpty() && wanted == FileFormat.NESTED_JSON
-                    ? ExportAdapter.fitEveryKey(source, separator, FileFormat.FLAT_JSON)
-                    : ExportAdapter.fit(source, wanted, separator)) {
+                    ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
+                    : ExportAdapter.adapt(source, wanted, separator)) {
                 write(export);
                 context.print(List.of(String.format(
                         Locale.ROOT,

@@ -87,7 +87,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final List<TreePath> samples = new ArrayList<>();
     private KeyTally planned = KeyTally.NONE;
     private KeyTally applied = KeyTally.NONE;
-    private int sameCount;
+    private int unchangedCount;
     private int detachedCount;
     private int failedCount;
 
@@ -126,7 +126,7 @@ public final class ImportCommand implements Callable<Integer> {
                 allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
         WritableKeys writable = client.accounts().writableKeys();
         run.preview(plan -> {
-            planned = planned.and(plan.tally());
+            planned = planned.plus(plan.tally());
             detachedCount += plan.detachedCount();
             samples.add(client.keys().locate(plan.puts().getFirst().target()));
             for (PlanItem<KeyEntry> item : plan.puts()) {
@@ -137,9 +137,9 @@ public final class ImportCommand implements Callable<Integer> {
         if (failedCount > 0) {
             throw rejected("this user may not read or write " + failedCount + " of the keys");
         }
-        context.print(List.of(
-                "Plan for " + target.name() + ": " + planned.planned(ENGLISH).toLowerCase(Locale.ROOT)
-                        + String.format(Locale.ROOT, "; %,d unchanged", sameCount)));
+        context.print(List.of("Plan for " + target.name() + ": "
+                + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
+                + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount)));
         if (detachedCount > 0) {
             context.warn(detachedCount + " of the keys will be detached from their leases");
         }
@@ -155,8 +155,8 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private void preview(PlanItem<KeyEntry> item, WritableKeys writable) {
-        if (item.place() == PlanItem.TargetState.SAME) {
-            sameCount++;
+        if (item.targetState() == PlanItem.TargetState.SAME) {
+            unchangedCount++;
         } else if (item.blocker().isPresent() || !writable.contains(item.target())) {
             fail(item.target().bytes() + ": permission denied");
         } else if (isDryRun) {
@@ -169,7 +169,8 @@ public final class ImportCommand implements Callable<Integer> {
         try (Interruption _ = new Interruption()) {
             boolean isComplete = write(run);
             context.progress("");
-            context.print(List.of(applied.done(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed")));
+            context.print(
+                    List.of(applied.doneText(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed")));
             if (!isComplete) {
                 throw new CommandFailure(
                         ExitCode.FAILED, "the import is incomplete: --dry-run lists the remaining keys");
@@ -181,8 +182,8 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             return run.apply(
                     batch -> {
-                        applied = applied.and(batch);
-                        context.progress(applied.done(ENGLISH));
+                        applied = applied.plus(batch);
+                        context.progress(applied.doneText(ENGLISH));
                     },
                     failure -> fail(TransferTexts.describe(failure)));
         } catch (EtcdException | UncheckedIOException e) {

@@ -65,7 +65,7 @@ public final class MachineCheck {
         List<MachineFinding> findings = new ArrayList<>();
         findings.add(java(Runtime.version().feature(), System.getProperty("java.home")));
         findings.add(node());
-        Path folder = existing(cluster.folder());
+        Path folder = nearestExistingFolder(cluster.folder());
         MachineFinding writable = folder(folder);
         findings.add(writable);
         if (writable.verdict() == MachineFinding.Verdict.OK) {
@@ -211,7 +211,7 @@ public final class MachineCheck {
         try {
             List<MachineFinding> findings = new ArrayList<>();
             for (ClusterStatus.ObservedMember observed : cluster.readStatus().members()) {
-                findings.addAll(taken(observed));
+                findings.addAll(checkMemberPorts(observed));
             }
             return findings;
         } catch (ClusterException e) {
@@ -248,7 +248,7 @@ public final class MachineCheck {
         return findings;
     }
 
-    private List<MachineFinding> taken(ClusterStatus.ObservedMember observed) {
+    private List<MachineFinding> checkMemberPorts(ClusterStatus.ObservedMember observed) {
         String member = observed.member().name();
         MemberPorts memberPorts = observed.member().ports();
         if (observed.state().processId().isPresent()) {
@@ -282,7 +282,7 @@ public final class MachineCheck {
     }
 
     /** Returns the directory if it exists, or else its nearest existing ancestor. */
-    private static Path existing(Path folder) {
+    private static Path nearestExistingFolder(Path folder) {
         Path found = folder;
         while (!Files.exists(found)) {
             Path parent = found.getParent();

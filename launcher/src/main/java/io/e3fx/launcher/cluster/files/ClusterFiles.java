@@ -37,7 +37,7 @@ public final class ClusterFiles {
 
     private final Path folder;
     private final Path state;
-    private final Path copy;
+    private final Path stateBackup;
     private final Path processes;
     private final Path detachedMarker;
     private final Path owner;
@@ -48,7 +48,7 @@ public final class ClusterFiles {
     public ClusterFiles(Path folder) {
         this.folder = folder;
         this.state = folder.resolve("cluster.json");
-        this.copy = folder.resolve("cluster.json.copy");
+        this.stateBackup = folder.resolve("cluster.json.copy");
         this.processes = folder.resolve("processes.json");
         this.detachedMarker = folder.resolve("stay");
         this.owner = folder.resolve("owner");
@@ -62,8 +62,8 @@ public final class ClusterFiles {
     }
 
     /** Returns the parent directory, which contains all clusters. */
-    public Path clusters() {
-        return OtherClusterPorts.clusters(folder);
+    public Path clustersFolder() {
+        return OtherClusterPorts.clustersFolder(folder);
     }
 
     public Path lock() {
@@ -88,12 +88,12 @@ public final class ClusterFiles {
 
     /** Returns whether the cluster record exists, even if it is corrupt. */
     public boolean exists() {
-        return Files.exists(state) || Files.exists(copy);
+        return Files.exists(state) || Files.exists(stateBackup);
     }
 
     /** Returns the files that are kept when the data is deleted: both copies of the cluster record, and the secrets. */
     public Set<Path> configuration() {
-        return Set.of(state, copy, folder.resolve(LocalAccess.SECRETS));
+        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS));
     }
 
     /**
@@ -106,7 +106,7 @@ public final class ClusterFiles {
         if (!exists()) {
             return Optional.empty();
         }
-        for (Path file : List.of(state, copy)) {
+        for (Path file : List.of(state, stateBackup)) {
             try {
                 return Optional.of(ClusterRecordCodec.parse(Files.readString(file)));
             } catch (IOException | IllegalArgumentException _) {
@@ -120,12 +120,12 @@ public final class ClusterFiles {
 
     public void save(ClusterRecord cluster) throws IOException {
         String text = ClusterRecordCodec.render(cluster);
-        AtomicFile.write(copy, text);
+        AtomicFile.write(stateBackup, text);
         AtomicFile.write(state, text);
     }
 
     /** Reads the process table. It only serves to find processes, so a missing or corrupt file counts as empty. */
-    public ProcessTable runs() {
+    public ProcessTable processTable() {
         try {
             return ProcessTable.parse(Files.readString(processes));
         } catch (IOException | IllegalArgumentException _) {
@@ -135,12 +135,12 @@ public final class ClusterFiles {
 
     /** Returns the recorded member processes that are still alive. */
     public List<ProcessHandle> runningProcesses() {
-        return runs().runs().values().stream()
+        return processTable().runs().values().stream()
                 .flatMap(run -> run.process().find().stream())
                 .toList();
     }
 
-    public void saveRuns(ProcessTable runs) throws IOException {
+    public void saveProcessTable(ProcessTable runs) throws IOException {
         AtomicFile.write(processes, runs.render());
     }
 

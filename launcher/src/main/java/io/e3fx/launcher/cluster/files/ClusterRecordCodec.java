@@ -55,7 +55,7 @@ final class ClusterRecordCodec {
         JsonObject json = JsonObject.EMPTY
                 .with("name", member.name())
                 .with("clientPort", member.ports().clientPort())
-                .with("ownClientPort", member.isDisplaced() ? member.preferredClientPort() : JsonObject.NULL)
+                .with("ownClientPort", member.isPortShifted() ? member.preferredClientPort() : JsonObject.NULL)
                 .with("peerPort", member.ports().peerPort())
                 .with("origin", member.origin() == Origin.INITIAL ? INITIAL_ORIGIN : JOINED_ORIGIN)
                 .withoutNulls();

@@ -44,22 +44,22 @@ public final class ClustersLock implements AutoCloseable {
      * @param clusters the directory of all clusters, which is created if it is missing
      * @throws ClusterException if the wait times out
      */
-    public static ClustersLock take(Path clusters) throws IOException, ClusterException, InterruptedException {
-        return take(clusters, DEADLINE);
+    public static ClustersLock acquire(Path clusters) throws IOException, ClusterException, InterruptedException {
+        return acquire(clusters, DEADLINE);
     }
 
-    public static ClustersLock take(Path clusters, Duration deadline)
+    public static ClustersLock acquire(Path clusters, Duration deadline)
             throws IOException, ClusterException, InterruptedException {
-        long end = System.nanoTime() + deadline.toNanos();
+        long deadlineNanos = System.nanoTime() + deadline.toNanos();
         if (!IN_THIS_PROCESS.tryLock(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw tooLong(clusters);
+            throw timedOut(clusters);
         }
         boolean isTaken = false;
         try {
             if (IN_THIS_PROCESS.getHoldCount() > 1) {
                 throw new IllegalStateException("this thread already holds the lock");
             }
-            ClustersLock taken = new ClustersLock(lock(clusters, end));
+            ClustersLock taken = new ClustersLock(lock(clusters, deadlineNanos));
             isTaken = true;
             return taken;
         } finally {
@@ -69,7 +69,7 @@ public final class ClustersLock implements AutoCloseable {
         }
     }
 
-    private static FileChannel lock(Path clusters, long end)
+    private static FileChannel lock(Path clusters, long deadlineNanos)
             throws IOException, ClusterException, InterruptedException {
         Files.createDirectories(clusters);
         FileChannel channel =
@@ -77,8 +77,8 @@ public final class ClustersLock implements AutoCloseable {
         boolean isTaken = false;
         try {
             while (channel.tryLock() == null) {
-                if (System.nanoTime() > end) {
-                    throw tooLong(clusters);
+                if (System.nanoTime() > deadlineNanos) {
+                    throw timedOut(clusters);
                 }
                 Thread.sleep(PAUSE);
             }
@@ -91,7 +91,7 @@ public final class ClustersLock implements AutoCloseable {
         }
     }
 
-    private static ClusterException tooLong(Path clusters) {
+    private static ClusterException timedOut(Path clusters) {
         return new ClusterException("timed out waiting for another process that is creating or deleting a cluster in "
                 + clusters + ": try again");
     }

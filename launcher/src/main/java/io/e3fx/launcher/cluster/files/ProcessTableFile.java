@@ -19,7 +19,7 @@ public final class ProcessTableFile {
 
     public ProcessTableFile(ClusterFiles files) {
         this.files = files;
-        this.runs = files.runs();
+        this.runs = files.processTable();
     }
 
     /** Records the start or exit of a process, and ignores other events. */
@@ -80,7 +80,7 @@ public final class ProcessTableFile {
         }
         runs = next;
         try {
-            files.saveRuns(next);
+            files.saveProcessTable(next);
         } catch (AtomicFile.BlockedException e) {
             System.getLogger(ProcessTableFile.class.getName())
                     .log(System.Logger.Level.WARNING, "member status may be out of date: " + e.getMessage());

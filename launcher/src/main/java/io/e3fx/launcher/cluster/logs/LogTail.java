@@ -23,7 +23,7 @@ public final class LogTail {
     private static final int MAX_LINE_BYTES = 1 << 20;
 
     private final Path file;
-    private final Path older;
+    private final Path rotatedFile;
     private long position;
     private byte[] partialLine = {};
 
@@ -34,14 +34,14 @@ public final class LogTail {
     LogTail(String member, Path file) {
         this.member = member;
         this.file = file;
-        this.older = NodeLog.older(file);
+        this.rotatedFile = NodeLog.rotatedFile(file);
     }
 
     /** Returns up to the given number of lines from the end of the log. {@link #next} continues after them. */
     public List<String> last(int maxLines) throws IOException {
         List<String> lines = new ArrayList<>(next());
         if (lines.size() < maxLines) {
-            lines.addAll(0, lines(bytes(older, 0)));
+            lines.addAll(0, lines(bytes(rotatedFile, 0)));
         }
         return List.copyOf(lines.subList(Math.max(0, lines.size() - maxLines), lines.size()));
     }
@@ -50,12 +50,12 @@ public final class LogTail {
     public List<String> next() throws IOException {
         List<String> lines = new ArrayList<>();
         if (size() < position) {
-            lines.addAll(complete(bytes(older, position)));
+            lines.addAll(completeLines(bytes(rotatedFile, position)));
             position = 0;
         }
         byte[] appended = bytes(file, position);
         position += appended.length;
-        lines.addAll(complete(appended));
+        lines.addAll(completeLines(appended));
         return lines;
     }
 
@@ -68,7 +68,7 @@ public final class LogTail {
     }
 
     /** Returns the complete lines, and buffers a trailing partial line. */
-    private List<String> complete(byte[] appended) {
+    private List<String> completeLines(byte[] appended) {
         int end = appended.length;
         while (end > 0 && appended[end - 1] != '\n') {
             end--;

@@ -22,7 +22,7 @@ public final class NodeLog {
     private static final int TAIL_LINES = 10;
 
     private final Path file;
-    private long begin;
+    private long runStartOffset;
 
     public NodeLog(Path file) {
         this.file = file;
@@ -31,7 +31,7 @@ public final class NodeLog {
     /** Marks the start of a new process, so that {@link #lastLines} ignores earlier output. */
     public synchronized Path beginRun() throws IOException {
         rotateIfLarge();
-        begin = Files.exists(file) ? Files.size(file) : 0;
+        runStartOffset = Files.exists(file) ? Files.size(file) : 0;
         return file;
     }
 
@@ -43,15 +43,15 @@ public final class NodeLog {
         if (!Files.exists(file) || Files.size(file) <= MAX_BYTES) {
             return;
         }
-        Files.copy(file, older(file), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(file, rotatedFile(file), StandardCopyOption.REPLACE_EXISTING);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(0);
         }
-        begin = 0;
+        runStartOffset = 0;
     }
 
     /** Returns the path of the rotated log. */
-    public static Path older(Path file) {
+    public static Path rotatedFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".1");
     }
 
@@ -59,7 +59,7 @@ public final class NodeLog {
     public synchronized List<String> lastLines() {
         try (FileChannel channel = FileChannel.open(file)) {
             long size = channel.size();
-            long from = Math.max(begin, size - TAIL_BYTES);
+            long from = Math.max(runStartOffset, size - TAIL_BYTES);
             ByteBuffer tail = ByteBuffer.allocate((int) Math.max(0, size - from));
             while (tail.hasRemaining() && channel.read(tail, from + tail.position()) >= 0) {
                 // Read until the buffer is full or the file ends.

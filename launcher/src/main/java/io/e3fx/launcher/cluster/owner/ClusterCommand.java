@@ -55,7 +55,7 @@ public sealed interface ClusterCommand {
     record Isolate(String member, Duration duration) implements ClusterCommand {}
 
     /** Temporarily delays all traffic between a member and its peers. */
-    record Slow(String member, Duration by, Duration duration) implements ClusterCommand {}
+    record Slow(String member, Duration latency, Duration duration) implements ClusterCommand {}
 
     /** Injects a client-facing fault into one member, or into all running members if none is given. */
     record Inject(Optional<String> member, ClientFault fault, Duration duration) implements ClusterCommand {}

@@ -48,7 +48,7 @@ public final class OwnerPort implements AutoCloseable {
     private final ClusterFiles files;
     private final ClusterCommand.Receiver receiver;
     private final String secret;
-    private final Semaphore free = new Semaphore(MAX_CONCURRENT_COMMANDS);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_COMMANDS);
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
@@ -77,8 +77,8 @@ public final class OwnerPort implements AutoCloseable {
                 // The port is released only when the listening thread returns from accept().
                 var _ = listener.join(DRAIN_TIMEOUT);
             }
-            if (free.tryAcquire(MAX_CONCURRENT_COMMANDS, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                free.release(MAX_CONCURRENT_COMMANDS);
+            if (permits.tryAcquire(MAX_CONCURRENT_COMMANDS, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                permits.release(MAX_CONCURRENT_COMMANDS);
             }
         } catch (IOException _) {
             // A leftover file is harmless, because the next owner overwrites it.
@@ -91,7 +91,7 @@ public final class OwnerPort implements AutoCloseable {
         while (!socket.isClosed()) {
             try {
                 Socket connection = socket.accept();
-                if (free.tryAcquire()) {
+                if (permits.tryAcquire()) {
                     Thread.ofVirtual().name("order").start(() -> serve(connection));
                 } else {
                     connection.close();
@@ -112,7 +112,7 @@ public final class OwnerPort implements AutoCloseable {
         } catch (IOException _) {
             // The client has disconnected.
         } finally {
-            free.release();
+            permits.release();
         }
     }
 

@@ -18,7 +18,7 @@ public record OtherClusterPorts(Map<Integer, String> owners) {
     }
 
     /** Returns the parent directory, which contains all clusters. */
-    public static Path clusters(Path folder) {
+    public static Path clustersFolder(Path folder) {
         Path parent = folder.toAbsolutePath().getParent();
         return parent == null ? folder : parent;
     }

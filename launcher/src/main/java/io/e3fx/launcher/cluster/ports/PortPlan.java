@@ -86,7 +86,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
                 continue; // The member cannot start without its peer port; the PeerPort class reports the error.
             }
             int own = cluster.entry(member).preferredClientPort();
-            int clientPort = own != current.clientPort() && planner.isFreeForAll(own)
+            int clientPort = own != current.clientPort() && planner.isAvailable(own)
                     ? own
                     : planner.keep(member, PortUse.CLIENT, current.clientPort());
             ports.put(member, new MemberPorts(clientPort, current.peerPort()));
@@ -133,7 +133,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         private final List<PortShifted> shifts = new ArrayList<>();
 
         /** The first wanted port that belongs to another cluster. */
-        private Optional<Integer> others = Optional.empty();
+        private Optional<Integer> portOfOtherCluster = Optional.empty();
 
         /**
          * Creates a planner for a new cluster. It never replaces a busy port with a port that was requested for a
@@ -158,7 +158,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         }
 
         int choose(String member, PortUse use, int wanted) throws ClusterException {
-            return isFreeForAll(wanted) ? wanted : next(member, use, wanted);
+            return isAvailable(wanted) ? wanted : next(member, use, wanted);
         }
 
         /** Keeps the member's current port if it is free, and otherwise selects the next free port. */
@@ -168,27 +168,27 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
 
         /** Chooses a port that no member has. */
         int chooseNew(String member, PortUse use, int wanted) throws ClusterException {
-            return taken.add(wanted) && isFreeForAll(wanted) ? wanted : next(member, use, wanted);
+            return taken.add(wanted) && isAvailable(wanted) ? wanted : next(member, use, wanted);
         }
 
         /** Builds the plan. All conflicts with other clusters' ports are reported in a single event. */
         PortPlan plan(SequencedMap<String, MemberPorts> assigned) {
             List<ClusterEvent> events = new ArrayList<>(shifts);
-            others.ifPresent(port -> events.addFirst(new PortsOwnedByOtherCluster(
+            portOfOtherCluster.ifPresent(port -> events.addFirst(new PortsOwnedByOtherCluster(
                     port,
                     otherPorts.owner(port).orElseThrow(),
                     assigned.values().stream().map(MemberPorts::clientPort).toList())));
             return new PortPlan(assigned, events);
         }
 
-        private boolean isFreeForAll(int port) {
+        private boolean isAvailable(int port) {
             return otherPorts.owner(port).isEmpty() && probe.isFree(port);
         }
 
         private int next(String member, PortUse use, int wanted) throws ClusterException {
             int[] candidates = candidates(wanted);
             for (int candidate : candidates) {
-                if (!taken.contains(candidate) && isFreeForAll(candidate)) {
+                if (!taken.contains(candidate) && isAvailable(candidate)) {
                     taken.add(candidate);
                     reportShift(member, use, wanted, candidate);
                     return candidate;
@@ -205,8 +205,8 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         private void reportShift(String member, PortUse use, int wanted, int assigned) {
             if (otherPorts.owner(wanted).isEmpty()) {
                 shifts.add(new PortShifted(member, use, wanted, assigned, probe.holder(wanted)));
-            } else if (others.isEmpty()) {
-                others = Optional.of(wanted);
+            } else if (portOfOtherCluster.isEmpty()) {
+                portOfOtherCluster = Optional.of(wanted);
             }
         }
 
@@ -223,7 +223,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
     public ClusterRecord applyTo(ClusterRecord cluster) {
         return new ClusterRecord(
                 cluster.members().stream()
-                        .map(m -> m.on(portsOf(ports, m.name()), busyClientPort(m.name())))
+                        .map(m -> m.withPorts(portsOf(ports, m.name()), busyClientPort(m.name())))
                         .toList(),
                 cluster.basePort(),
                 cluster.settings());

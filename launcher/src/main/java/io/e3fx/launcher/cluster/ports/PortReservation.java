@@ -35,12 +35,12 @@ public final class PortReservation implements AutoCloseable {
      *
      * @throws ClusterException if no block is free
      */
-    public static PortReservation take() throws ClusterException {
-        return take(ThreadLocalRandom.current().nextInt(BLOCKS));
+    public static PortReservation acquire() throws ClusterException {
+        return acquire(ThreadLocalRandom.current().nextInt(BLOCKS));
     }
 
     /** Reserves a block, starting the search at the given one. */
-    static PortReservation take(int firstBlock) throws ClusterException {
+    static PortReservation acquire(int firstBlock) throws ClusterException {
         for (int i = 0; i < BLOCKS; i++) {
             try {
                 return reserve(FIRST_PORT + (firstBlock + i) % BLOCKS * BLOCK_PORTS);

@@ -29,7 +29,7 @@ public final class PauseGuard implements AutoCloseable {
      * @param detachedMarker while this file exists, a paused member remains paused
      * @throws IOException if the shell cannot be started
      */
-    public static PauseGuard over(long pid, Path detachedMarker) throws IOException {
+    public static PauseGuard start(long pid, Path detachedMarker) throws IOException {
         List<String> command = new ArrayList<>(DetachedProcess.commandPrefix());
         command.addAll(List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), detachedMarker.toString()));
         return new PauseGuard(new ProcessBuilder(command)

@@ -79,7 +79,7 @@ public sealed interface ProcessState {
 
         /** Describes the failure of the named member, including the cause if known. */
         public String message(String member) {
-            return member + " " + end(exitCode)
+            return member + " " + describeExit(exitCode)
                     + failureMessage().map(line -> ": " + line).orElse("");
         }
 
@@ -91,7 +91,7 @@ public sealed interface ProcessState {
         }
 
         /** Describes how a process exited, as a phrase that follows the member's name, such as "was killed". */
-        static String end(OptionalInt exitCode) {
+        static String describeExit(OptionalInt exitCode) {
             if (exitCode.isEmpty()) {
                 return "exited";
             }

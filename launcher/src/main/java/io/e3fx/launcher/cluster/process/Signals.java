@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 public final class Signals {
 
     /** The maximum wait for all threads to stop; far longer than any system needs. */
-    private static final Duration STOPPING = Duration.ofSeconds(5);
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration STOPPING_PAUSE = Duration.ofMillis(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
     private Signals() {}
 
@@ -26,9 +26,9 @@ public final class Signals {
     /** Suspends a process until {@link #resume}. On Linux, waits up to 5 s for its threads to stop. */
     public static void pause(long pid) throws ClusterException, InterruptedException {
         send("-STOP", pid);
-        long end = System.nanoTime() + STOPPING.toNanos();
+        long end = System.nanoTime() + PAUSE_TIMEOUT.toNanos();
         while (!areThreadsPaused(pid) && System.nanoTime() < end) {
-            Thread.sleep(STOPPING_PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

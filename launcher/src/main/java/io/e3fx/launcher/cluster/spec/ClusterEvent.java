@@ -65,7 +65,7 @@ public sealed interface ClusterEvent {
     record Isolated(String member, Duration duration) implements ClusterEvent {}
 
     /** All traffic between a member and its peers is delayed until the fault expires or is healed. */
-    record Slowed(String member, Duration by, Duration duration) implements ClusterEvent {}
+    record Slowed(String member, Duration latency, Duration duration) implements ClusterEvent {}
 
     /** A client-facing fault was injected. */
     record Injected(String member, String description) implements ClusterEvent {}

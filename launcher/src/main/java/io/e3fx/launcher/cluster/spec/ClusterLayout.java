@@ -61,9 +61,9 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
      * Returns the member's {@code --initial-cluster} value. An initial member lists only the initial members; a member
      * added later lists all members.
      */
-    public String initialCluster(MemberLayout of) {
+    public String initialCluster(MemberLayout target) {
         return members.stream()
-                .filter(member -> switch (of.origin()) {
+                .filter(member -> switch (target.origin()) {
                     case INITIAL -> member.origin() == MemberLayout.Origin.INITIAL;
                     case JOINED -> true;
                 })

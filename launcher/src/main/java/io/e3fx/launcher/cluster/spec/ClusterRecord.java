@@ -61,7 +61,7 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         }
 
         /** Returns whether the member's preferred client port was in use when it started. */
-        public boolean isDisplaced() {
+        public boolean isPortShifted() {
             return preferredClientPort != ports.clientPort();
         }
 
@@ -69,8 +69,8 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
          * Returns a copy with new ports. A client port that had to be replaced because it was busy remains the
          * preferred port.
          */
-        public Entry on(MemberPorts next, OptionalInt busy) {
-            int own = isDisplaced() ? preferredClientPort : busy.orElse(next.clientPort());
+        public Entry withPorts(MemberPorts next, OptionalInt busy) {
+            int own = isPortShifted() ? preferredClientPort : busy.orElse(next.clientPort());
             return new Entry(name, next, own, origin, unfinished);
         }
     }

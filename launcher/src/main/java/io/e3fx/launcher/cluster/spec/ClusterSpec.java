@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *     client port; the default is the ports used in etcd's examples
  * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
  * @param memory the heap size of each member; also applies to an existing cluster
- * @param from the snapshot to restore into a new cluster, which otherwise starts empty
+ * @param snapshot the snapshot to restore into a new cluster, which otherwise starts empty
  * @param security whether a new cluster uses TLS and auth; an existing cluster must already use what is requested
  * @param memberFlags additional flags for every member; they replace those of an existing cluster
  * @param seed the keys to import into a new cluster before it is ready; the file is closed after the import
@@ -29,7 +29,7 @@ public record ClusterSpec(
         OptionalInt basePort,
         Optional<String> hostWhitelist,
         Optional<MemberMemory> memory,
-        Optional<SavedCluster> from,
+        Optional<SavedCluster> snapshot,
         Security security,
         Optional<List<String>> memberFlags,
         Optional<SpooledFile> seed) {
@@ -73,13 +73,16 @@ public record ClusterSpec(
     }
 
     public ClusterSpec(
-            OptionalInt members, OptionalInt basePort, Optional<String> hostWhitelist, Optional<SavedCluster> from) {
+            OptionalInt members,
+            OptionalInt basePort,
+            Optional<String> hostWhitelist,
+            Optional<SavedCluster> snapshot) {
         this(
                 members,
                 basePort,
                 hostWhitelist,
                 Optional.empty(),
-                from,
+                snapshot,
                 Security.NONE,
                 Optional.empty(),
                 Optional.empty());
@@ -91,23 +94,24 @@ public record ClusterSpec(
 
     /** Returns a copy that requests the given heap size. An empty size leaves the cluster's heap size unchanged. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
-        return new ClusterSpec(members, basePort, hostWhitelist, size, from, security, memberFlags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, size, snapshot, security, memberFlags, seed);
     }
 
     public ClusterSpec withBasePort(int port) {
-        return new ClusterSpec(members, OptionalInt.of(port), hostWhitelist, memory, from, security, memberFlags, seed);
+        return new ClusterSpec(
+                members, OptionalInt.of(port), hostWhitelist, memory, snapshot, security, memberFlags, seed);
     }
 
     public ClusterSpec withSeed(Optional<SpooledFile> keys) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, memberFlags, keys);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, keys);
     }
 
     public ClusterSpec withSecurity(Security other) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, other, memberFlags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, other, memberFlags, seed);
     }
 
     public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, from, security, flags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, flags, seed);
     }
 
     /**
@@ -116,8 +120,8 @@ public record ClusterSpec(
      * @throws ClusterException with a message for the user
      */
     public void checkSnapshot() throws ClusterException, InterruptedException {
-        if (from.isPresent()) {
-            var _ = from.get().check(memory, members.orElse(DEFAULT_SIZE));
+        if (snapshot.isPresent()) {
+            var _ = snapshot.get().check(memory, members.orElse(DEFAULT_SIZE));
         }
     }
 

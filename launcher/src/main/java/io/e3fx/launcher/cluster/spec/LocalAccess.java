@@ -88,7 +88,7 @@ public record LocalAccess(Path folder, Security security) {
     }
 
     /** Adds time for a JVM's first TLS handshake, which can take seconds on a busy machine. No effect without TLS. */
-    public ClientLimits withHandshake(ClientLimits limits) {
+    public ClientLimits withHandshakeTimeout(ClientLimits limits) {
         return security.tls()
                 ? limits.withTimeouts(
                         limits.connectTimeout().plusSeconds(3),

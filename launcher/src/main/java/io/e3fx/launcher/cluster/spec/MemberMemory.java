@@ -51,7 +51,7 @@ public record MemberMemory(long mebibytes) {
      * @return empty if the default suffices
      * @throws ClusterException if the data exceeds the requested size or the machine's memory
      */
-    static Optional<MemberMemory> toHold(
+    static Optional<MemberMemory> requiredFor(
             long dataBytes, Optional<MemberMemory> requested, int members, long machineBytes) throws ClusterException {
         long data = Math.ceilDiv(dataBytes, 1L << 20);
         long machine = machineBytes >> 20;

@@ -68,7 +68,7 @@ public record SavedCluster(Path file) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
         var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        return MemberMemory.toHold(bytes[0], requested, members, machine.getTotalMemorySize());
+        return MemberMemory.requiredFor(bytes[0], requested, members, machine.getTotalMemorySize());
     }
 
     public void checkSaveFile() throws ClusterException {

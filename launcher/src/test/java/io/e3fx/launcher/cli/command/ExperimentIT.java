@@ -142,7 +142,8 @@ class ExperimentIT {
     private static void assertNoFaults() throws InterruptedException {
         for (MemberLayout member : cluster.layout().members()) {
             assertThat(new MemberAdmin(member, ClientLimits.defaults()).faults())
-                    .hasValueSatisfying(faults -> assertThat(faults.isNone()).isTrue());
+                    .hasValueSatisfying(
+                            faults -> assertThat(faults.hasNoActiveFaults()).isTrue());
         }
     }
 

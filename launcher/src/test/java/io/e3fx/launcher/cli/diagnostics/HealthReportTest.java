@@ -112,6 +112,8 @@ class HealthReportTest {
         Future<List<MachineFinding>> rows = kit.clock()
                 .submit(() -> report.examine(cluster.endpoints().subList(0, 1), Duration.ofSeconds(6), true));
         kit.clock().advance(Duration.ofMinutes(1));
-        return rows.get().stream().map(row -> row.verdict() + " " + row.what()).toList();
+        return rows.get().stream()
+                .map(row -> row.verdict() + " " + row.message())
+                .toList();
     }
 }

@@ -74,7 +74,8 @@ class MachineCheckTest {
         assertThat(MachineCheck.disk(Duration.ofMillis(19)).verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.disk(Duration.ofMillis(20)).verdict()).isEqualTo(Verdict.WARN);
         assertThat(MachineCheck.disk(Duration.ofMillis(200)).verdict()).isEqualTo(Verdict.FAIL);
-        assertThat(MachineCheck.disk(Duration.ofMillis(1)).what()).isEqualTo("a small write with fsync takes 1.0 ms");
+        assertThat(MachineCheck.disk(Duration.ofMillis(1)).message())
+                .isEqualTo("a small write with fsync takes 1.0 ms");
         assertThat(MachineCheck.space(1L << 30).verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.space((1L << 30) - 1).verdict()).isEqualTo(Verdict.WARN);
         assertThat(MachineCheck.space((128L << 20) - 1).verdict()).isEqualTo(Verdict.FAIL);

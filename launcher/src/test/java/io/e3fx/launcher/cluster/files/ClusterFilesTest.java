@@ -207,14 +207,14 @@ class ClusterFilesTest {
                 .with("etcd2", run(8, Optional.of(new Exit(true, OptionalInt.empty()))))
                 .with("etcd3", run(9, Optional.of(new Exit(false, OptionalInt.of(137)))));
 
-        files.saveRuns(runs);
+        files.saveProcessTable(runs);
 
-        assertThat(files.runs()).isEqualTo(runs);
+        assertThat(files.processTable()).isEqualTo(runs);
         Path table = folder.resolve("processes.json");
         String whole = Files.readString(table);
         for (int length = 0; length < whole.length() - 1; length++) {
             Files.writeString(table, whole.substring(0, length));
-            assertThat(files.runs()).as("cut after %d", length).isEqualTo(ProcessTable.EMPTY);
+            assertThat(files.processTable()).as("cut after %d", length).isEqualTo(ProcessTable.EMPTY);
         }
     }
 

@@ -54,7 +54,7 @@ class OwnershipIT {
 
     @AfterEach
     void stopCluster() throws Exception {
-        cluster.endWithOwner();
+        cluster.stopWithOwner();
         cluster.close();
     }
 
@@ -148,7 +148,7 @@ class OwnershipIT {
         ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
         ProcessIdentity earlier =
                 new ProcessIdentity(self.pid(), self.startedAt().minus(Duration.ofHours(1)), Optional.empty());
-        files.saveRuns(files.runs().with("etcd2", new ProcessTable.Run(earlier, Optional.empty())));
+        files.saveProcessTable(files.processTable().with("etcd2", new ProcessTable.Run(earlier, Optional.empty())));
 
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
 

@@ -34,6 +34,6 @@ class ProcessTableFileTest {
         next.onEvent(new ClusterEvent.Stopped("etcd1"));
         first.onEvent(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
 
-        assertThat(files.runs().run("etcd1").flatMap(Run::exit)).contains(new Exit(true, OptionalInt.empty()));
+        assertThat(files.processTable().run("etcd1").flatMap(Run::exit)).contains(new Exit(true, OptionalInt.empty()));
     }
 }

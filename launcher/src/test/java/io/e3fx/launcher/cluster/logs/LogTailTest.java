@@ -47,7 +47,7 @@ class LogTailTest {
 
     @Test
     void includesRotatedFileIfLogIsShort() throws Exception {
-        Files.writeString(NodeLog.older(file), "one\ntwo\n");
+        Files.writeString(NodeLog.rotatedFile(file), "one\ntwo\n");
         write("three\n");
 
         assertThat(tail.last(2)).containsExactly("two", "three");
@@ -59,7 +59,7 @@ class LogTailTest {
         assertThat(tail.last(10)).containsExactly("one");
 
         write("two\n");
-        Files.copy(file, NodeLog.older(file));
+        Files.copy(file, NodeLog.rotatedFile(file));
         Files.writeString(file, "");
         write("3\n");
 

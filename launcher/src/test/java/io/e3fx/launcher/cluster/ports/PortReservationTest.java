@@ -10,18 +10,18 @@ class PortReservationTest {
 
     @Test
     void skipsReservedPortRangeEvenIfPortsAreFree() throws Exception {
-        try (PortReservation first = PortReservation.take(PortReservation.BLOCKS - 1);
-                PortReservation second = PortReservation.take(PortReservation.BLOCKS - 1)) {
+        try (PortReservation first = PortReservation.acquire(PortReservation.BLOCKS - 1);
+                PortReservation second = PortReservation.acquire(PortReservation.BLOCKS - 1)) {
             assertThat(second.basePort()).isNotEqualTo(first.basePort());
         }
     }
 
     @Test
     void skipsPortRangeThatContainsBusyPort() throws Exception {
-        PortReservation first = PortReservation.take(0);
+        PortReservation first = PortReservation.acquire(0);
         try (ServerSocket _ = new ServerSocket(first.basePort() + 11, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             first.close();
-            try (PortReservation second = PortReservation.take(0)) {
+            try (PortReservation second = PortReservation.acquire(0)) {
                 assertThat(second.basePort()).isNotEqualTo(first.basePort());
             }
         }

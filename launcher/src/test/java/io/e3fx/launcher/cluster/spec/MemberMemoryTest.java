@@ -18,13 +18,14 @@ class MemberMemoryTest {
         long machine = 16_384 * MIB;
         Optional<MemberMemory> small = Optional.of(MemberMemory.parse("2g"));
 
-        assertThat(MemberMemory.toHold(400 * MIB, Optional.empty(), 3, machine)).isEmpty();
-        assertThat(MemberMemory.toHold(1000 * MIB, Optional.empty(), 3, machine))
+        assertThat(MemberMemory.requiredFor(400 * MIB, Optional.empty(), 3, machine))
+                .isEmpty();
+        assertThat(MemberMemory.requiredFor(1000 * MIB, Optional.empty(), 3, machine))
                 .contains(new MemberMemory(4352));
-        assertThat(MemberMemory.toHold(570 * MIB, small, 3, machine)).isEqualTo(small);
-        assertThatThrownBy(() -> MemberMemory.toHold(572 * MIB, small, 3, machine))
+        assertThat(MemberMemory.requiredFor(570 * MIB, small, 3, machine)).isEqualTo(small);
+        assertThatThrownBy(() -> MemberMemory.requiredFor(572 * MIB, small, 3, machine))
                 .hasMessageContaining("use --memory 2560m");
-        assertThatThrownBy(() -> MemberMemory.toHold(4000 * MIB, Optional.empty(), 3, machine))
+        assertThatThrownBy(() -> MemberMemory.requiredFor(4000 * MIB, Optional.empty(), 3, machine))
                 .hasMessageContaining("--members 1");
     }
 

@@ -82,16 +82,16 @@ public final class AdminEndpoint implements Api {
 
     private void route(ServerExchange exchange) {
         switch (exchange.target().path().substring(PREFIX.length())) {
-            case "/raft" -> exchange.only("GET", this::details);
-            case "/auth" -> exchange.only("GET", this::auth);
-            case "/root" -> guard.requireToken(exchange, () -> exchange.only("PUT", root::handle));
-            case "/quota" -> exchange.only("GET", this::quota);
-            case "/clients" -> exchange.only("GET", this::clients);
-            case "/leader" -> exchange.only("POST", this::makeLeader);
-            case "/barrier" -> exchange.only("POST", this::barrier);
+            case "/raft" -> exchange.requireMethod("GET", this::details);
+            case "/auth" -> exchange.requireMethod("GET", this::auth);
+            case "/root" -> guard.requireToken(exchange, () -> exchange.requireMethod("PUT", root::handle));
+            case "/quota" -> exchange.requireMethod("GET", this::quota);
+            case "/clients" -> exchange.requireMethod("GET", this::clients);
+            case "/leader" -> exchange.requireMethod("POST", this::makeLeader);
+            case "/barrier" -> exchange.requireMethod("POST", this::barrier);
             case "/faults" -> faults.faults(exchange);
             case "/clock" -> faults.clock(exchange);
-            case "/snapshot" -> exchange.only("POST", this::takeSnapshot);
+            case "/snapshot" -> exchange.requireMethod("POST", this::takeSnapshot);
             default -> exchange.respondNotFound();
         }
     }
@@ -195,7 +195,7 @@ public final class AdminEndpoint implements Api {
         JsonObject json = JsonObject.EMPTY
                 .with("member", member.self().id().text())
                 .with("role", leadership.role().name().toLowerCase(Locale.ROOT))
-                .and(leader(leadership))
+                .withAll(leader(leadership))
                 .with("leaderSince", GoFormat.time(leadership.since()))
                 .with("leaderChanges", details.leaderChanges())
                 .with("uptimeMillis", uptime().toMillis())

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class AdminFaults {
     private static final byte[] NO_BODY = new byte[0];
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
-    private static final String FULL = "the limit of " + Faults.MAX_ACTIVE + " active faults is reached";
+    private static final String TOO_MANY_FAULTS = "the limit of " + Faults.MAX_ACTIVE + " active faults is reached";
     private static final Logger LOG = LoggerFactory.getLogger(AdminFaults.class);
 
     private final Optional<FaultInjection> injection;
@@ -40,7 +40,7 @@ final class AdminFaults {
     private final StoreFaults store;
 
     /** The most recent one-time faults, such as disconnects, which the app shows in its timeline. */
-    private final Queue<JsonObject> past = new ConcurrentLinkedQueue<>();
+    private final Queue<JsonObject> history = new ConcurrentLinkedQueue<>();
 
     AdminFaults(Optional<FaultInjection> injection, StoreFaults store) {
         this.store = store;
@@ -111,7 +111,7 @@ final class AdminFaults {
             }
             Fault fault = new Fault(peer(form), directions(form), effect(form));
             Duration duration = duration(form);
-            if (faults.traffic().begin(fault, duration)) {
+            if (faults.traffic().inject(fault, duration)) {
                 LOG.info(
                         "fault injected effect={} delayMillis={} direction={} peer={} durationMillis={}",
                         form.firstText("effect").orElseThrow(),
@@ -121,7 +121,7 @@ final class AdminFaults {
                         duration.toMillis());
                 show(exchange, faults);
             } else {
-                exchange.respondMessage(409, FULL);
+                exchange.respondMessage(409, TOO_MANY_FAULTS);
             }
         } catch (BadRequestException e) {
             exchange.respondMessage(400, String.valueOf(e.getMessage()));
@@ -139,9 +139,9 @@ final class AdminFaults {
                 result -> {
                     LOG.info("fault injected kind={} result={}", fault.kind().text(), result);
                     Instant now = faults.clock().instant().minus(faults.clock().shift());
-                    past.add(json(fault).with("atMillis", now.toEpochMilli()));
-                    if (past.size() > Faults.MAX_ACTIVE) {
-                        past.remove();
+                    history.add(json(fault).with("atMillis", now.toEpochMilli()));
+                    if (history.size() > Faults.MAX_ACTIVE) {
+                        history.remove();
                     }
                     exchange.respondMessage(200, result);
                 },
@@ -150,20 +150,20 @@ final class AdminFaults {
             case DISCONNECT ->
                 once.accept(CompletableFuture.completedFuture(
                         "client connections closed: " + exchange.disconnectClients()));
-            case COMPACT -> once.accept(faults.clients().cutWatchesAfter(store::compact));
+            case COMPACT -> once.accept(faults.clients().disconnectWatchesAfter(store::compact));
             case EXPIRE_LEASES ->
                 once.accept(store.expireLeases(
                         lease(form), fault.prefix(), exchange.resources().pool()));
             case LOSE_RESPONSES, DELAY, STALL_WATCHES -> {
                 Duration duration = duration(form);
-                if (faults.clients().begin(fault, duration)) {
+                if (faults.clients().inject(fault, duration)) {
                     LOG.info(
                             "fault injected kind={} durationMillis={}",
                             fault.kind().text(),
                             duration.toMillis());
                     show(exchange, faults);
                 } else {
-                    exchange.respondMessage(409, FULL);
+                    exchange.respondMessage(409, TOO_MANY_FAULTS);
                 }
             }
         }
@@ -279,7 +279,7 @@ final class AdminFaults {
                 .toList();
         JsonObject json = JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis);
         json = clients.isEmpty() ? json : json.with("clientFaults", clients);
-        exchange.respondJson(200, past.isEmpty() ? json : json.with("pastFaults", List.copyOf(past)));
+        exchange.respondJson(200, history.isEmpty() ? json : json.with("pastFaults", List.copyOf(history)));
     }
 
     private static JsonObject json(ClientFault fault) {

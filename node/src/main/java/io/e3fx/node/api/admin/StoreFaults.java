@@ -56,10 +56,10 @@ record StoreFaults(ServedMember member) {
                                             .filter(lease -> prefix.isEmpty()
                                                     || lease.keys().stream()
                                                             .anyMatch(key -> KeyRange.of(key)
-                                                                    .touches(prefix)))
-                                            .map(lease -> new V3Leases.Run(lease.id(), leases.start(lease)))
+                                                                    .overlapsPrefix(prefix)))
+                                            .map(lease -> new V3Leases.Run(lease.id(), leases.startSequence(lease)))
                                             .toList(),
-                                    leases.restart());
+                                    leases.restartSequence());
                         },
                         pool);
     }
@@ -72,7 +72,7 @@ record StoreFaults(ServedMember member) {
             done = done.thenCompose(_ -> propose(new V3Request.LeaseExpire(batch)));
         }
         return done.thenCompose(
-                _ -> member.consensus().applied().state().v3().leases().restart() == restart
+                _ -> member.consensus().applied().state().v3().leases().restartSequence() == restart
                         ? CompletableFuture.completedFuture("leases expired: " + runs.size())
                         : rejected("a new leader restarted the leases, so some may remain: try again"));
     }

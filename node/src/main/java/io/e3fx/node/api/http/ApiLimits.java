@@ -9,11 +9,11 @@ import java.time.Duration;
  *     Requests that do not fit are rejected. Defaults to an eighth of the heap, but at least 16 MiB so that the largest
  *     v2 request body fits
  * @param head limits on the request line and headers
- * @param idle how long a connection may be idle between requests or stall while receiving a response; watches may be
+ * @param idleTimeout how long a connection may be idle between requests or stall while receiving a response; watches may be
  *     idle indefinitely
  * @param rpc limits for gRPC and the gateway
  */
-public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc) {
+public record ApiLimits(long bodyBytes, Head head, Duration idleTimeout, RpcLimits rpc) {
     public static final ApiLimits DEFAULT = new ApiLimits(
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8),
             new Head(4096, 64 << 10),
@@ -41,11 +41,11 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
     public ApiLimits withRpc(int requestBytes, int maxStreams, RpcLimits.Keepalive keepalive) {
         int bytes = requestBytes + ENVELOPE_BYTES;
         RequestBody.Bounds json =
-                new RequestBody.Bounds(bytes / 2 * 3, rpc.json().drainedBytes());
+                new RequestBody.Bounds(bytes / 2 * 3, rpc.json().maxDrainedBytes());
         return new ApiLimits(
                 bodyBytes,
                 head,
-                idle,
+                idleTimeout,
                 new RpcLimits(
                         bytes,
                         json,

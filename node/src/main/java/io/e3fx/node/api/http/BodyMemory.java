@@ -7,16 +7,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * fill the heap. Thread-safe and non-blocking.
  */
 public final class BodyMemory {
-    private final long bytes;
+    private final long maxBytes;
     private final AtomicLong held = new AtomicLong();
 
-    public BodyMemory(long bytes) {
-        this.bytes = bytes;
+    public BodyMemory(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     /** Reserves the bytes if they fit in the budget; otherwise reserves nothing and returns false. */
     public boolean tryReserve(long more) {
-        if (held.addAndGet(more) <= bytes) {
+        if (held.addAndGet(more) <= maxBytes) {
             return true;
         }
         held.addAndGet(-more);

@@ -13,11 +13,11 @@ public final class GoSyntax {
     private static final int END = -1;
 
     private final byte[] text;
-    private int at;
+    private int position;
 
-    private GoSyntax(byte[] text, int at) {
+    private GoSyntax(byte[] text, int position) {
         this.text = text;
-        this.at = at;
+        this.position = position;
     }
 
     /** Returns the first syntax error, or empty if the text is a single valid JSON value. */
@@ -42,7 +42,7 @@ public final class GoSyntax {
         GoSyntax syntax = new GoSyntax(text, from);
         try {
             syntax.firstValue();
-            return syntax.at;
+            return syntax.position;
         } catch (SyntaxException e) {
             throw syntax.peek() == END ? new SyntaxException("unexpected EOF") : e;
         }
@@ -89,11 +89,11 @@ public final class GoSyntax {
             throw error("exceeded max depth");
         }
         open.append(bracket);
-        at++;
+        position++;
     }
 
     private boolean close(StringBuilder open) {
-        at++;
+        position++;
         open.setLength(open.length() - 1);
         return false;
     }
@@ -104,7 +104,7 @@ public final class GoSyntax {
             boolean inObject = open.charAt(open.length() - 1) == '{';
             int next = skipWhitespace();
             if (next == ',') {
-                at++;
+                position++;
                 if (inObject) {
                     key();
                 }
@@ -125,22 +125,22 @@ public final class GoSyntax {
         if (skipWhitespace() != ':') {
             throw error("after object key");
         }
-        at++;
+        position++;
     }
 
     private void string() throws SyntaxException {
-        at++;
+        position++;
         while (peek() != '"') {
             int next = peek();
             if (next < ' ') {
                 throw error("in string literal");
             }
-            at++;
+            position++;
             if (next == '\\') {
                 escape();
             }
         }
-        at++;
+        position++;
     }
 
     private void escape() throws SyntaxException {
@@ -148,18 +148,18 @@ public final class GoSyntax {
             throw errorInToken("in string escape code");
         }
         boolean isUnicode = peek() == 'u';
-        at++;
+        position++;
         for (int i = 0; isUnicode && i < 4; i++) {
             if (Character.digit(peek(), 16) < 0) {
                 throw errorInToken("in \\u hexadecimal character escape");
             }
-            at++;
+            position++;
         }
     }
 
     private void number(int first) throws SyntaxException {
         if (first == '-') {
-            at++;
+            position++;
             if (!isDigit()) {
                 throw errorInToken("in numeric literal");
             }
@@ -167,18 +167,18 @@ public final class GoSyntax {
             throw error("looking for beginning of value");
         }
         boolean isZero = peek() == '0';
-        at++;
+        position++;
         if (!isZero) {
             digits();
         }
         if (peek() == '.') {
-            at++;
+            position++;
             requireDigits("after decimal point in numeric literal");
         }
         if (peek() == 'e' || peek() == 'E') {
-            at++;
+            position++;
             if (peek() == '+' || peek() == '-') {
-                at++;
+                position++;
             }
             requireDigits("in exponent of numeric literal");
         }
@@ -193,7 +193,7 @@ public final class GoSyntax {
 
     private void digits() {
         while (isDigit()) {
-            at++;
+            position++;
         }
     }
 
@@ -202,7 +202,7 @@ public final class GoSyntax {
             if (peek() != word.charAt(i)) {
                 throw errorInToken("in literal %s (expecting '%s')".formatted(word, word.charAt(i)));
             }
-            at++;
+            position++;
         }
     }
 
@@ -211,12 +211,12 @@ public final class GoSyntax {
     }
 
     private int peek() {
-        return at < text.length ? text[at] & 0xff : END;
+        return position < text.length ? text[position] & 0xff : END;
     }
 
     private int skipWhitespace() {
         while (peek() == ' ' || peek() == '\t' || peek() == '\r' || peek() == '\n') {
-            at++;
+            position++;
         }
         return peek();
     }

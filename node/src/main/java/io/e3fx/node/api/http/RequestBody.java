@@ -16,7 +16,7 @@ public final class RequestBody implements Invocable.Task {
      * Buffers up to this size do not count against the memory budget, like the connection's own buffers. Small writes
      * therefore still succeed when large ones have exhausted the budget.
      */
-    private static final int FIRST_BYTES = 8 << 10;
+    private static final int INITIAL_CAPACITY = 8 << 10;
 
     private final ServerExchange exchange;
     private final Bounds bounds;
@@ -31,11 +31,11 @@ public final class RequestBody implements Invocable.Task {
     /**
      * Size limits for a request body.
      *
-     * @param bytes the maximum body size
-     * @param drainedBytes how many further bytes are read and discarded, so that a client that is still sending
+     * @param maxBytes the maximum body size
+     * @param maxDrainedBytes how many further bytes are read and discarded, so that a client that is still sending
      *     receives the response instead of a connection reset
      */
-    public record Bounds(int bytes, int drainedBytes) {}
+    public record Bounds(int maxBytes, int maxDrainedBytes) {}
 
     /**
      * Handlers for the possible outcomes.
@@ -58,7 +58,7 @@ public final class RequestBody implements Invocable.Task {
         this.memory = memory;
         this.handlers = handlers;
         long announced = exchange.request().getLength();
-        this.body = new byte[Math.clamp(announced, 0, FIRST_BYTES)];
+        this.body = new byte[Math.clamp(announced, 0, INITIAL_CAPACITY)];
     }
 
     /** Reads the body and runs the matching handler once it has been received or discarded. */
@@ -88,7 +88,7 @@ public final class RequestBody implements Invocable.Task {
             take(chunk);
             boolean last = chunk.isLast();
             chunk.release();
-            if (last || dropped > bounds.drainedBytes()) {
+            if (last || dropped > bounds.maxDrainedBytes()) {
                 finish(last);
                 return;
             }
@@ -112,14 +112,14 @@ public final class RequestBody implements Invocable.Task {
     }
 
     private Result ensureCapacity(int more) {
-        if (more > bounds.bytes() - length) {
+        if (more > bounds.maxBytes() - length) {
             return Result.TOO_LONG;
         }
         if (more > body.length - length) {
             long announced = exchange.request().getLength();
             long wanted = announced < 0 ? 2L * body.length : Math.min(announced, 2L * body.length);
-            int larger = Math.clamp(wanted, length + more, bounds.bytes());
-            long uncounted = larger > FIRST_BYTES ? larger - reservedBytes : 0;
+            int larger = Math.clamp(wanted, length + more, bounds.maxBytes());
+            long uncounted = larger > INITIAL_CAPACITY ? larger - reservedBytes : 0;
             if (!memory.tryReserve(uncounted)) {
                 return Result.NO_CAPACITY;
             }
@@ -145,7 +145,7 @@ public final class RequestBody implements Invocable.Task {
                 // Return the buffer to the shared memory budget before responding, because the client may send its next
                 // body immediately.
                 releaseBuffer();
-                exchange.attempt(() -> handlers.whole().accept(read));
+                exchange.runOrFail(() -> handlers.whole().accept(read));
             }
             case TOO_LONG -> handlers.tooLong().run();
             case NO_CAPACITY -> handlers.noCapacity().run();

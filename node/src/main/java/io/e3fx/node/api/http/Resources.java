@@ -25,7 +25,7 @@ public record Resources(
         BodyMemory responses,
         Optional<ClientFaults> faults) {
     /** The user agent of the launcher and the app, which no fault affects. */
-    private static final String MONITOR = "e3fx";
+    private static final String MONITOR_USER_AGENT = "e3fx";
 
     public static Resources on(Executor pool, ApiLimits limits, Optional<ClientFaults> faults) {
         return new Resources(
@@ -43,10 +43,10 @@ public record Resources(
      * app.
      */
     public Optional<ClientFaults> faultsFor(Request request) {
-        if (faults.isEmpty() || MONITOR.equals(request.getHeaders().get(HttpHeader.USER_AGENT))) {
+        if (faults.isEmpty() || MONITOR_USER_AGENT.equals(request.getHeaders().get(HttpHeader.USER_AGENT))) {
             return Optional.empty();
         }
-        ClientEndPoint.expose(request);
+        ClientEndPoint.exposeToFaults(request);
         return faults;
     }
 }

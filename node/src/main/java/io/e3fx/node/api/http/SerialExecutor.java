@@ -17,7 +17,7 @@ public final class SerialExecutor implements Executor {
 
     private final Executor pool;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger pendingCount = new AtomicInteger();
 
     SerialExecutor(Executor pool) {
         this.pool = pool;
@@ -26,7 +26,7 @@ public final class SerialExecutor implements Executor {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
-        if (open.getAndIncrement() == 0) {
+        if (pendingCount.getAndIncrement() == 0) {
             pool.execute(this::runAll);
         }
     }
@@ -41,6 +41,6 @@ public final class SerialExecutor implements Executor {
             } catch (RuntimeException e) {
                 LOG.error("a response task failed", e);
             }
-        } while (open.decrementAndGet() > 0);
+        } while (pendingCount.decrementAndGet() > 0);
     }
 }

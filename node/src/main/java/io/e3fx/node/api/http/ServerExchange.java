@@ -67,7 +67,7 @@ public final class ServerExchange {
     }
 
     /** Returns the user named by the client certificate, if {@code --client-cert-auth} is set. */
-    public Optional<String> certifiedUser() {
+    public Optional<String> certificateUser() {
         return ClientCertificate.userName(request);
     }
 
@@ -97,7 +97,7 @@ public final class ServerExchange {
      * no effect.
      */
     public void afterBody(Runnable rest) {
-        UnreadBody.await(request, () -> attempt(rest), callback::failed);
+        UnreadBody.await(request, () -> runOrFail(rest), callback::failed);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class ServerExchange {
     public <T> void whenDone(CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         var _ = future.whenComplete((result, failure) -> resources
                 .completions()
-                .execute(() -> attempt(() -> {
+                .execute(() -> runOrFail(() -> {
                     if (failure == null) {
                         onResult.accept(result);
                     } else {
@@ -134,7 +134,7 @@ public final class ServerExchange {
      *
      * @param hold completes when the delay ends; if empty, {@code rest} runs immediately
      */
-    public void after(Optional<CompletableFuture<Void>> hold, Runnable rest) {
+    public void afterHold(Optional<CompletableFuture<Void>> hold, Runnable rest) {
         if (hold.isEmpty()) {
             rest.run();
             return;
@@ -154,7 +154,7 @@ public final class ServerExchange {
 
     /** Runs long work on the thread pool. */
     public void onPool(Runnable rest) {
-        resources.pool().execute(() -> attempt(rest));
+        resources.pool().execute(() -> runOrFail(rest));
     }
 
     public void addHeader(String name, String value) {
@@ -210,13 +210,13 @@ public final class ServerExchange {
     }
 
     /** Responds with a plain-text error page. */
-    public void respondPage(int status, String text) {
+    public void respondPlainText(int status, String text) {
         headers().add(Headers.NO_SNIFF);
         respondText(status, ContentType.TEXT, text + "\n");
     }
 
     public void respondNotFound() {
-        respondPage(404, "404 page not found");
+        respondPlainText(404, "404 page not found");
     }
 
     /**
@@ -226,11 +226,11 @@ public final class ServerExchange {
      */
     public void respondMethodNotAllowed(String allowed) {
         headers().add(HttpHeader.ALLOW, allowed);
-        respondPage(405, "Method Not Allowed");
+        respondPlainText(405, "Method Not Allowed");
     }
 
     /** Dispatches to the endpoint if the request uses the given method; otherwise responds with 405. */
-    public void only(String method, Consumer<ServerExchange> endpoint) {
+    public void requireMethod(String method, Consumer<ServerExchange> endpoint) {
         if (method().equals(method)) {
             endpoint.accept(this);
         } else {
@@ -246,7 +246,7 @@ public final class ServerExchange {
     /**
      * Runs {@code rest} and fails the request if it throws. Needed on threads where Jetty would not see the exception.
      */
-    void attempt(Runnable rest) {
+    void runOrFail(Runnable rest) {
         try {
             rest.run();
         } catch (RuntimeException e) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamingResponse {
     private final ServerExchange exchange;
-    private final SerialExecutor threads;
+    private final SerialExecutor executor;
     private final Sender sender = new Sender();
     private volatile @Nullable Source source;
     private volatile boolean started;
@@ -31,9 +31,9 @@ public final class StreamingResponse {
         void close();
     }
 
-    StreamingResponse(ServerExchange exchange, SerialExecutor threads) {
+    StreamingResponse(ServerExchange exchange, SerialExecutor executor) {
         this.exchange = exchange;
-        this.threads = threads;
+        this.executor = executor;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class StreamingResponse {
 
     /** Schedules a poll of the source. May be called on any thread, even before the response has started. */
     public void wakeUp() {
-        threads.execute(sender::iterate);
+        executor.execute(sender::iterate);
     }
 
     private final class Sender extends IteratingCallback {

@@ -24,34 +24,34 @@ public final class UnreadBody implements Invocable.Task {
     private static final long MAX_BYTES = 64 << 20;
 
     private final Request request;
-    private final Runnable then;
-    private final Consumer<Throwable> broken;
+    private final Runnable onDrained;
+    private final Consumer<Throwable> onFailure;
     private long drainedBytes;
 
-    private UnreadBody(Request request, Runnable then, Consumer<Throwable> broken) {
+    private UnreadBody(Request request, Runnable onDrained, Consumer<Throwable> onFailure) {
         this.request = request;
-        this.then = then;
-        this.broken = broken;
+        this.onDrained = onDrained;
+        this.onFailure = onFailure;
     }
 
     /**
-     * Drains the body, then runs {@code then}. Does not wait if the body was already read or the client expects 100
+     * Drains the body, then runs {@code onDrained}. Does not wait if the body was already read or the client expects 100
      * Continue. If the body is too long or unreadable, the connection is closed after the response.
      */
-    public static void drain(Request request, Response response, Runnable then) {
-        await(request, then, _ -> {
+    public static void drain(Request request, Response response, Runnable onDrained) {
+        await(request, onDrained, _ -> {
             response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
-            then.run();
+            onDrained.run();
         });
     }
 
-    /** Drains the body, then runs {@code then}. Calls {@code broken} instead if the body is too long or unreadable. */
-    public static void await(Request request, Runnable then, Consumer<Throwable> broken) {
+    /** Drains the body, then runs {@code onDrained}. Calls {@code onFailure} instead if the body is too long or unreadable. */
+    public static void await(Request request, Runnable onDrained, Consumer<Throwable> onFailure) {
         String expectation = HttpHeaderValue.CONTINUE.asString();
         if (request.getHeaders().contains(HttpHeader.EXPECT, expectation)) {
-            then.run();
+            onDrained.run();
         } else {
-            new UnreadBody(request, then, broken).run();
+            new UnreadBody(request, onDrained, onFailure).run();
         }
     }
 
@@ -70,7 +70,7 @@ public final class UnreadBody implements Invocable.Task {
                 return;
             }
             if (Content.Chunk.isFailure(chunk)) {
-                broken.accept(chunk.getFailure());
+                onFailure.accept(chunk.getFailure());
                 return;
             }
             isComplete = chunk.isLast();
@@ -78,9 +78,9 @@ public final class UnreadBody implements Invocable.Task {
             chunk.release();
         }
         if (isComplete) {
-            then.run();
+            onDrained.run();
         } else {
-            broken.accept(new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413));
+            onFailure.accept(new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413));
         }
     }
 }

@@ -27,25 +27,25 @@ public final class Utf8 {
     public static int sequenceLength(byte[] text, int at, int end) {
         int first = text[at] & 0xff;
         if (first >= 0xc2 && first <= 0xdf) {
-            return follows(text, end, at + 1, 0x80, 0xbf) ? 2 : 0;
+            return isByteInRange(text, end, at + 1, 0x80, 0xbf) ? 2 : 0;
         }
         if (first >= 0xe0 && first <= 0xef) {
             int low = first == 0xe0 ? 0xa0 : 0x80; // no overlong encodings
             int high = first == 0xed ? 0x9f : 0xbf; // no surrogates
-            return follows(text, end, at + 1, low, high) && follows(text, end, at + 2, 0x80, 0xbf) ? 3 : 0;
+            return isByteInRange(text, end, at + 1, low, high) && isByteInRange(text, end, at + 2, 0x80, 0xbf) ? 3 : 0;
         }
         if (first >= 0xf0 && first <= 0xf4) {
             int low = first == 0xf0 ? 0x90 : 0x80;
             int high = first == 0xf4 ? 0x8f : 0xbf; // up to U+10FFFF
-            boolean valid = follows(text, end, at + 1, low, high)
-                    && follows(text, end, at + 2, 0x80, 0xbf)
-                    && follows(text, end, at + 3, 0x80, 0xbf);
+            boolean valid = isByteInRange(text, end, at + 1, low, high)
+                    && isByteInRange(text, end, at + 2, 0x80, 0xbf)
+                    && isByteInRange(text, end, at + 3, 0x80, 0xbf);
             return valid ? 4 : 0;
         }
         return 0;
     }
 
-    private static boolean follows(byte[] text, int end, int at, int low, int high) {
+    private static boolean isByteInRange(byte[] text, int end, int at, int low, int high) {
         return at < end && (text[at] & 0xff) >= low && (text[at] & 0xff) <= high;
     }
 }

@@ -70,7 +70,7 @@ final class DebugVars {
                 .with("term", leadership.raftTerm())
                 .with("commit", details.log().committed())
                 .with("lead", leadership.leader().map(MemberId::text).orElse("0"))
-                .with("raftState", leadership.role().word())
+                .with("raftState", leadership.role().text())
                 .with("applied", details.log().applied())
                 .with("progress", progress);
     }

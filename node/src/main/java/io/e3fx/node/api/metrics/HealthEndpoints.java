@@ -92,7 +92,7 @@ final class HealthEndpoints {
     }
 
     /** Runs the check for the request's path, which is one of {@link #SINGLE_CHECKS}. */
-    void single(ServerExchange exchange) {
+    void singleCheck(ServerExchange exchange) {
         String path = exchange.target().path();
         List<Check> local = localChecks(exchange).stream()
                 .filter(check -> path.endsWith("/" + check.name()))
@@ -145,7 +145,7 @@ final class HealthEndpoints {
     private static void respond(ServerExchange exchange, List<Check> results) {
         String lines = results.stream().map(check -> check.line() + "\n").collect(joining());
         if (results.stream().anyMatch(check -> check.failure().isPresent())) {
-            exchange.respondPage(503, lines);
+            exchange.respondPlainText(503, lines);
         } else {
             exchange.respondText(200, ContentType.TEXT, Query.of(exchange).has("verbose") ? lines + "ok\n" : "ok\n");
         }
@@ -156,7 +156,7 @@ final class HealthEndpoints {
     }
 
     private static void respondUnhealthy(ServerExchange exchange, String reason) {
-        exchange.respondPage(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
+        exchange.respondPlainText(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
     }
 
     /** The raw query parameters; none of the supported ones needs unescaping. */

@@ -57,13 +57,13 @@ public final class MetricsApi implements Api {
     @Override
     public void handle(ServerExchange exchange) {
         switch (exchange.target().path()) {
-            case "/version" -> exchange.only("GET", version::respond);
-            case "/health" -> exchange.only("GET", health::health);
-            case "/livez" -> exchange.only("GET", health::live);
-            case "/readyz" -> exchange.only("GET", health::ready);
-            case "/metrics" -> exchange.only("GET", metrics::respond);
-            case "/debug/vars" -> exchange.only("GET", debugVars::respond);
-            default -> exchange.only("GET", health::single);
+            case "/version" -> exchange.requireMethod("GET", version::respond);
+            case "/health" -> exchange.requireMethod("GET", health::health);
+            case "/livez" -> exchange.requireMethod("GET", health::live);
+            case "/readyz" -> exchange.requireMethod("GET", health::ready);
+            case "/metrics" -> exchange.requireMethod("GET", metrics::respond);
+            case "/debug/vars" -> exchange.requireMethod("GET", debugVars::respond);
+            default -> exchange.requireMethod("GET", health::singleCheck);
         }
     }
 }

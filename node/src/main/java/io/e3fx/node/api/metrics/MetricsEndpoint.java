@@ -110,7 +110,7 @@ final class MetricsEndpoint {
     private static MemberStatus.Operation writes(Action action, WriteCounts counts) {
         return new MemberStatus.Operation(
                 action == Action.EXPIRE ? MemberStatus.Kind.EXPIRY : MemberStatus.Kind.WRITE,
-                action.word(),
+                action.text(),
                 counts.succeeded(action) + counts.failed(action),
                 counts.failed(action));
     }

@@ -47,7 +47,7 @@ final class AccessControl {
     }
 
     /** Returns whether auth is disabled. */
-    boolean isOpen() {
+    boolean isAuthDisabled() {
         return !auth().isEnabled();
     }
 
@@ -83,7 +83,7 @@ final class AccessControl {
         boolean hasPassword = BasicCredentials.of(exchange) instanceof BasicCredentials.Basic;
         if (hasPassword && EtcdApi.V2.isUnprotected(state)) {
             requireV3Root(exchange, state, INSUFFICIENT, granted);
-        } else if (hasPassword && !isOpen()) {
+        } else if (hasPassword && !isAuthDisabled()) {
             requireRoot(exchange, granted);
         } else {
             deny(exchange, new Requirement.RootRole());
@@ -92,7 +92,7 @@ final class AccessControl {
 
     private void requireV3Root(ServerExchange exchange, State state, String denial, Runnable granted) {
         exchange.whenDone(
-                v3Root.isRoot(state, BasicCredentials.of(exchange), exchange.certifiedUser()),
+                v3Root.isRoot(state, BasicCredentials.of(exchange), exchange.certificateUser()),
                 isRoot -> {
                     if (isRoot) {
                         granted.run();
@@ -116,7 +116,7 @@ final class AccessControl {
         switch (BasicCredentials.of(exchange)) {
             case BasicCredentials.None() -> {
                 // A caller whose certificate matches no user is a guest.
-                Optional<V2User> certified = exchange.certifiedUser().flatMap(auth::user);
+                Optional<V2User> certified = exchange.certificateUser().flatMap(auth::user);
                 certified.ifPresent(user -> authenticated(exchange, user));
                 boolean allowed = certified
                         .map(user -> allows(auth, user, requirement))

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Renders users, roles and the auth status as JSON, with etcd's field order and trailing newline. */
 final class AuthJson {
-    private static final int SMALL = 256;
+    private static final int INITIAL_CAPACITY = 256;
 
     private AuthJson() {}
 
@@ -24,13 +24,14 @@ final class AuthJson {
 
     /** Renders a created or updated user with its role names. */
     static JsonBytes user(V2User user) {
-        JsonBytes json = new JsonBytes(SMALL).raw(KeyJson.ascii("{\"user\":")).text(user.name());
+        JsonBytes json =
+                new JsonBytes(INITIAL_CAPACITY).raw(KeyJson.ascii("{\"user\":")).text(user.name());
         texts(json.raw(KeyJson.ascii(",\"roles\":")), user.roles());
         return json.raw(KeyJson.ascii("}\n"));
     }
 
     static JsonBytes role(V2Role role) {
-        JsonBytes json = new JsonBytes(SMALL);
+        JsonBytes json = new JsonBytes(INITIAL_CAPACITY);
         role(json, role);
         return json.raw('\n');
     }

@@ -7,10 +7,10 @@ import io.e3fx.node.api.http.ServerExchange;
 @FunctionalInterface
 interface Document {
     /**
-     * Continues rendering until the document is complete (returns true) or {@code out} holds at least {@code enough}
+     * Continues rendering until the document is complete (returns true) or {@code out} holds at least {@code targetBytes}
      * bytes (returns false).
      */
-    boolean writeTo(JsonBytes out, int enough);
+    boolean writeTo(JsonBytes out, int targetBytes);
 
     /**
      * Responds with 200 and this document. A document larger than one chunk is rendered while it is sent.

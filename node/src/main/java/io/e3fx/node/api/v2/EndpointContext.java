@@ -30,7 +30,7 @@ record EndpointContext(Consensus consensus, AccessControl access, InstantSource 
 
     /** Reads a JSON body and passes it to {@code consumer}. Responds with 413 if it is too long. */
     void readJson(ServerExchange exchange, Consumer<byte[]> consumer) {
-        String tooLong = "the request body is longer than " + limits.json().bytes() + " bytes";
+        String tooLong = "the request body is longer than " + limits.json().maxBytes() + " bytes";
         exchange.readBody(
                 limits.json(),
                 new RequestBody.Handlers(

@@ -136,7 +136,7 @@ final class GoJson {
 
     private static Optional<Field> named(String name, Map<String, Field> fields) {
         return fields.entrySet().stream()
-                .filter(field -> isSame(name, field.getKey()))
+                .filter(field -> equalsIgnoreCase(name, field.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }
@@ -145,7 +145,7 @@ final class GoJson {
      * Compares field names ignoring case. As in Go, the Kelvin sign (U+212A) also matches k, and the long s (U+017F)
      * matches s.
      */
-    static boolean isSame(String name, String known) {
+    static boolean equalsIgnoreCase(String name, String known) {
         if (name.length() != known.length()) {
             return false;
         }

@@ -28,7 +28,7 @@ final class KeyCommandParser {
         }
         return prevExist.isPresent()
                 ? new KeyCommand.Update(key, fileContent(parameters), expiry)
-                : new KeyCommand.Set(key, settingContent(parameters), expiry);
+                : new KeyCommand.Set(key, contentForSet(parameters), expiry);
     }
 
     static KeyCommand post(KeyPath directory, KeyParameters parameters, Instant now) {
@@ -45,7 +45,7 @@ final class KeyCommandParser {
         return new KeyCommand.Delete(key, deletion);
     }
 
-    private static Content settingContent(KeyParameters parameters) {
+    private static Content contentForSet(KeyParameters parameters) {
         return parameters.isDir() && parameters.isRefresh() ? new Content.FolderInPlace() : content(parameters);
     }
 

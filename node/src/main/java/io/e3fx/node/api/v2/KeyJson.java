@@ -28,7 +28,7 @@ final class KeyJson {
     private static final byte[] INDEX = ascii(",\"index\":");
 
     /** The estimated JSON bytes of an event's {@code node} and {@code prevNode}, excluding keys and values. */
-    private static final int FIELDS = 400;
+    private static final int FIXED_FIELDS_BYTES = 400;
 
     private KeyJson() {}
 
@@ -37,10 +37,10 @@ final class KeyJson {
     }
 
     static JsonBytes event(V2Event event) {
-        int size = FIELDS + 2 * event.node().key().textLength() + valueLength(event.node());
+        int size = FIXED_FIELDS_BYTES + 2 * event.node().key().textLength() + valueLength(event.node());
         JsonBytes json =
                 new JsonBytes(size + event.prevNode().map(KeyJson::valueLength).orElse(0));
-        json.raw(ACTION).raw(ascii(event.action().word())).raw(NODE);
+        json.raw(ACTION).raw(ascii(event.action().text())).raw(NODE);
         image(json, event.node());
         event.prevNode().ifPresent(prevNode -> image(json.raw(PREV_NODE), prevNode));
         return json.raw(END);
@@ -52,7 +52,7 @@ final class KeyJson {
 
     /** Renders the response for {@code noValueOnSuccess=true}. */
     static JsonBytes actionOnly(V2Event.Action action) {
-        return new JsonBytes(40).raw(ACTION).raw(ascii(action.word())).raw(ACTION_END);
+        return new JsonBytes(40).raw(ACTION).raw(ascii(action.text())).raw(ACTION_END);
     }
 
     static JsonBytes error(StoreError error) {

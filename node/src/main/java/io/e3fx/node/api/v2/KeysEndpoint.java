@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 /** {@code /v2/keys}: reads, writes and watches of keys. Thread-safe and non-blocking. */
 final class KeysEndpoint {
     static final String PREFIX = "/v2/keys";
-    private static final String ALLOWED = "HEAD,GET,PUT,POST,DELETE";
+    private static final String ALLOWED_METHODS = "HEAD,GET,PUT,POST,DELETE";
     private static final byte[] NO_BODY = new byte[0];
     private static final int SMALL_LISTING = 2 << 10;
 
@@ -55,7 +55,7 @@ final class KeysEndpoint {
                 addClusterId(exchange);
                 handleWithForm(exchange);
             }
-            default -> exchange.respondMethodNotAllowed(ALLOWED);
+            default -> exchange.respondMethodNotAllowed(ALLOWED_METHODS);
         }
     }
 
@@ -93,7 +93,7 @@ final class KeysEndpoint {
                 name,
                 parameters.isRecursive()
                         && (parameters.isWait() || exchange.method().equals("DELETE")));
-        if (context.access().isOpen()) {
+        if (context.access().isAuthDisabled()) {
             serve(exchange, parameters);
         } else {
             context.access().requireKey(exchange, keyAccess(exchange, parameters), () -> serve(exchange, parameters));
@@ -124,7 +124,7 @@ final class KeysEndpoint {
     }
 
     private void serve(ServerExchange exchange, KeyParameters parameters) {
-        exchange.after(hold(ClientFault.Kind.DELAY, exchange, parameters), () -> execute(exchange, parameters));
+        exchange.afterHold(hold(ClientFault.Kind.DELAY, exchange, parameters), () -> execute(exchange, parameters));
     }
 
     private void execute(ServerExchange exchange, KeyParameters parameters) {
@@ -218,7 +218,7 @@ final class KeysEndpoint {
             case KeyOutcome.Done(V2Event event) -> {
                 var lost = hold(ClientFault.Kind.LOSE_RESPONSES, exchange, parameters);
                 if (lost.isPresent()) {
-                    exchange.after(
+                    exchange.afterHold(
                             lost,
                             () -> ConsensusFailure.respond(exchange, new CommitUnknownException("injected fault")));
                     return;

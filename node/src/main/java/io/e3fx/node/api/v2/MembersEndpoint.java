@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** {@code /v2/members}: the members of the cluster and their leader. Thread-safe and non-blocking. */
 final class MembersEndpoint {
     static final String PREFIX = "/v2/members";
-    private static final String ALLOWED = "GET,POST,DELETE,PUT";
+    private static final String ALLOWED_METHODS = "GET,POST,DELETE,PUT";
     private static final String SERVER_ERROR = "Internal Server Error";
     private static final Logger LOG = LoggerFactory.getLogger(MembersEndpoint.class);
 
@@ -51,10 +51,11 @@ final class MembersEndpoint {
                 asRoot(
                         exchange,
                         () -> withMember(
-                                exchange, id -> withPeerUrls(exchange, peerUrls -> move(exchange, id, peerUrls))));
+                                exchange,
+                                id -> withPeerUrls(exchange, peerUrls -> updatePeerUrls(exchange, id, peerUrls))));
             case "DELETE" ->
                 asRoot(exchange, () -> withMember(exchange, id -> exchange.afterBody(() -> remove(exchange, id))));
-            default -> exchange.respondMethodNotAllowed(ALLOWED);
+            default -> exchange.respondMethodNotAllowed(ALLOWED_METHODS);
         }
     }
 
@@ -114,7 +115,7 @@ final class MembersEndpoint {
                 () -> respond(exchange, 201, json(ClusterMember.unstarted(id, "", peerUrls))));
     }
 
-    private void move(ServerExchange exchange, MemberId id, List<MemberUrl> peerUrls) {
+    private void updatePeerUrls(ServerExchange exchange, MemberId id, List<MemberUrl> peerUrls) {
         request(
                 exchange,
                 new Command.MoveMember(id, peerUrls, context.clock().instant()),
@@ -157,7 +158,7 @@ final class MembersEndpoint {
         String suffix = exchange.target().path().substring(PREFIX.length());
         String hex = suffix.startsWith("/") ? suffix.substring(1) : suffix;
         if (hex.isEmpty()) {
-            exchange.respondPage(405, "Method Not Allowed");
+            exchange.respondPlainText(405, "Method Not Allowed");
             return;
         }
         Optional<MemberId> id = MemberId.parse(hex);

@@ -22,8 +22,8 @@ final class Passwords {
     private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> inFlight = new ConcurrentHashMap<>();
 
     Passwords(V2Limits.Passwords limits, ThreadFactory threads) {
-        bcrypt = new Bcrypt(limits.threads(), limits.waiting(), threads);
-        verified = new VerifiedPasswords(limits.verified(), new SecureRandom());
+        bcrypt = new Bcrypt(limits.threads(), limits.maxQueued(), threads);
+        verified = new VerifiedPasswords(limits.cacheSize(), new SecureRandom());
     }
 
     Bcrypt bcrypt() {

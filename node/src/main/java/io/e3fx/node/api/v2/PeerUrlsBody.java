@@ -49,7 +49,7 @@ final class PeerUrlsBody {
             throw new MalformedException("no valid URLs given");
         }
         for (String text : texts) {
-            problem = unparsable(text.strip()).or(() -> MemberUrl.problem(text));
+            problem = parseError(text.strip()).or(() -> MemberUrl.problem(text));
             if (problem.isPresent()) {
                 throw new MalformedException(problem.get());
             }
@@ -61,7 +61,7 @@ final class PeerUrlsBody {
      * Returns Go's parse error for a URL with a colon but no scheme. This error takes precedence over all other URL
      * errors.
      */
-    private static Optional<String> unparsable(String text) {
+    private static Optional<String> parseError(String text) {
         if (!WITHOUT_SCHEME.matcher(text).matches()) {
             return Optional.empty();
         }
@@ -88,7 +88,7 @@ final class PeerUrlsBody {
 
     private void property(String name) {
         JsonToken value = json.nextToken();
-        if (!GoJson.isSame(name, NAME)) {
+        if (!GoJson.equalsIgnoreCase(name, NAME)) {
             json.skipChildren();
         } else if (value == JsonToken.START_ARRAY) {
             urls.clear();

@@ -45,12 +45,12 @@ final class StatsEndpoints {
         JsonObject json = JsonObject.EMPTY
                 .with("getsSuccess", reads.found())
                 .with("getsFail", reads.missed())
-                .and(counts("sets", writes, Action.SET))
-                .and(counts("delete", writes, Action.DELETE))
-                .and(counts("update", writes, Action.UPDATE))
-                .and(counts("create", writes, Action.CREATE))
-                .and(counts("compareAndSwap", writes, Action.COMPARE_AND_SWAP))
-                .and(counts("compareAndDelete", writes, Action.COMPARE_AND_DELETE))
+                .withAll(counts("sets", writes, Action.SET))
+                .withAll(counts("delete", writes, Action.DELETE))
+                .withAll(counts("update", writes, Action.UPDATE))
+                .withAll(counts("create", writes, Action.CREATE))
+                .withAll(counts("compareAndSwap", writes, Action.COMPARE_AND_SWAP))
+                .withAll(counts("compareAndDelete", writes, Action.COMPARE_AND_DELETE))
                 .with("expireCount", writes.succeeded(Action.EXPIRE))
                 .with("watchers", hub.watchers());
         exchange.respondJson(200, json);
@@ -104,11 +104,11 @@ final class StatsEndpoints {
         JsonObject json = JsonObject.EMPTY
                 .with("name", self.name())
                 .with("id", self.id().text())
-                .with("state", leadership.role().word())
+                .with("state", leadership.role().text())
                 .with("startTime", GoFormat.time(self.startedAt()))
                 .with("leaderInfo", leader)
-                .and(traffic("recv", reading.receivedAppends(), reading.receiving()))
-                .and(traffic("send", reading.sentAppends(), reading.sending()));
+                .withAll(traffic("recv", reading.receivedAppends(), reading.receiving()))
+                .withAll(traffic("send", reading.sentAppends(), reading.sending()));
         exchange.respondJson(200, json);
     }
 
@@ -116,7 +116,7 @@ final class StatsEndpoints {
     private static JsonObject traffic(String direction, long appends, Traffic traffic) {
         return JsonObject.EMPTY
                 .with(direction + "AppendRequestCnt", appends)
-                .with(direction + "PkgRate", rate(traffic.packagesPerSecond()))
+                .with(direction + "PkgRate", rate(traffic.messagesPerSecond()))
                 .with(direction + "BandwidthRate", rate(traffic.bytesPerSecond()))
                 .withoutNulls();
     }

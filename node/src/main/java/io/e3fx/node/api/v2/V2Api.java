@@ -113,9 +113,9 @@ public final class V2Api implements Api {
         } else {
             switch (path) {
                 case "/v2/machines" -> members.machines(exchange);
-                case "/v2/stats/self" -> exchange.only("GET", stats::self);
-                case "/v2/stats/store" -> exchange.only("GET", stats::store);
-                case "/v2/stats/leader" -> exchange.only("GET", stats::leader);
+                case "/v2/stats/self" -> exchange.requireMethod("GET", stats::self);
+                case "/v2/stats/store" -> exchange.requireMethod("GET", stats::store);
+                case "/v2/stats/leader" -> exchange.requireMethod("GET", stats::leader);
                 default -> exchange.respondNotFound();
             }
         }

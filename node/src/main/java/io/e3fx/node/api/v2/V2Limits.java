@@ -22,10 +22,10 @@ public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chu
      *
      * @param threads the number of hashing threads: half of the CPUs, so that a flood of wrong passwords leaves the
      *     other half for other requests
-     * @param waiting the queue capacity; requests beyond it get status 503 immediately instead of waiting for seconds
-     * @param verified the number of users in the LRU cache of verified passwords
+     * @param maxQueued the queue capacity; requests beyond it get status 503 immediately instead of waiting for seconds
+     * @param cacheSize the number of users in the LRU cache of verified passwords
      */
-    public record Passwords(int threads, int waiting, int verified) {
+    public record Passwords(int threads, int maxQueued, int cacheSize) {
         static Passwords onThisMachine() {
             int processors = Runtime.getRuntime().availableProcessors();
             return new Passwords(Math.max(1, processors / 2), 64, 10_000);

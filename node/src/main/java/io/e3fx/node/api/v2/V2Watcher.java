@@ -75,7 +75,7 @@ final class V2Watcher {
         return scope.depth() == WatchScope.Depth.RECURSIVE;
     }
 
-    boolean wantsFrom(long etcdIndex) {
+    boolean acceptsIndex(long etcdIndex) {
         return Long.compareUnsigned(etcdIndex, fromIndex) >= 0;
     }
 

@@ -57,7 +57,7 @@ public final class WatchHub implements StateListener {
                     return new WatchRegistration.Found(found.get(), etcdIndex);
                 }
             }
-            if (count == limits.watchers()) {
+            if (count == limits.maxWatchers()) {
                 return new WatchRegistration.Full();
             }
             V2Watcher watcher = new V2Watcher(this, scope, waitIndex, span, wakeUp);
@@ -107,11 +107,11 @@ public final class WatchHub implements StateListener {
         V2Event event = change.event();
         List<V2Watcher> finished = new ArrayList<>();
         tree.forEachAffected(change, watcher -> {
-            if (watcher.wantsFrom(event.etcdIndex())) {
+            if (watcher.acceptsIndex(event.etcdIndex())) {
                 // A watcher cannot drain its queue until the whole log entry has been dispatched. So only the entry's
                 // first event is checked against the normal queue limit; later events get the higher burst limit.
                 boolean isFirst = notified.add(watcher);
-                int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
+                int capacity = isFirst ? limits.maxQueuedEvents() : limits.maxBurstEvents();
                 if (watcher.offer(event, capacity)) {
                     finished.add(watcher);
                 }

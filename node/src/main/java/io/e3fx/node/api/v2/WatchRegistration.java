@@ -24,6 +24,6 @@ sealed interface WatchRegistration {
     /** The requested index has been cleared from the history (error 401). */
     record Outdated(StoreError error) implements WatchRegistration {}
 
-    /** The watcher limit has been reached ({@link WatchLimits#watchers}). */
+    /** The watcher limit has been reached ({@link WatchLimits#maxWatchers}). */
     record Full() implements WatchRegistration {}
 }

@@ -39,11 +39,11 @@ final class WatchStarter {
                 () -> KeysEndpoint.hold(ClientFault.Kind.STALL_WATCHES, exchange, parameters);
         switch (registration) {
             case WatchRegistration.Outdated(var error) -> ErrorResponse.send(exchange, error);
-            case WatchRegistration.Full() -> exchange.respondPage(503, "too many watchers");
+            case WatchRegistration.Full() -> exchange.respondPlainText(503, "too many watchers");
             case WatchRegistration.Found(var event, long etcdIndex)
             when span == V2Watcher.Span.ONCE -> {
                 V2Headers.addState(exchange, etcdIndex, applied);
-                exchange.after(
+                exchange.afterHold(
                         stall.get(),
                         () -> exchange.respond(
                                 200, ContentType.JSON, KeyJson.event(event).toBuffer()));

@@ -25,7 +25,7 @@ final class WatchTree {
     private static final class Branch {
         private final @Nullable Branch parent;
         private final Bytes name;
-        private Map<Bytes, Branch> below = Map.of();
+        private Map<Bytes, Branch> children = Map.of();
         private Collection<V2Watcher> watches = List.of();
 
         Branch(@Nullable Branch parent, Bytes name) {
@@ -34,18 +34,18 @@ final class WatchTree {
         }
 
         boolean isEmpty() {
-            return below.isEmpty() && watches.isEmpty();
+            return children.isEmpty() && watches.isEmpty();
         }
     }
 
     void add(V2Watcher watcher) {
         Branch branch = root;
         for (Bytes name : watcher.key().names()) {
-            if (branch.below.isEmpty()) {
-                branch.below = new HashMap<>(2);
+            if (branch.children.isEmpty()) {
+                branch.children = new HashMap<>(2);
             }
             Branch parent = branch;
-            branch = branch.below.computeIfAbsent(name, key -> new Branch(parent, key));
+            branch = branch.children.computeIfAbsent(name, key -> new Branch(parent, key));
         }
         if (branch.watches.isEmpty()) {
             branch.watches = new LinkedHashSet<>(2);
@@ -60,7 +60,7 @@ final class WatchTree {
             return false;
         }
         while (branch.parent != null && branch.isEmpty()) {
-            branch.parent.below.remove(branch.name);
+            branch.parent.children.remove(branch.name);
             branch = branch.parent;
         }
         return true;
@@ -69,7 +69,7 @@ final class WatchTree {
     private @Nullable Branch find(KeyPath key) {
         Branch branch = root;
         for (Bytes name : key.names()) {
-            branch = branch.below.get(name);
+            branch = branch.children.get(name);
             if (branch == null) {
                 return null;
             }
@@ -96,7 +96,7 @@ final class WatchTree {
             if (depth >= minVisibleDepth) {
                 branch.watches.stream().filter(V2Watcher::isRecursive).forEach(action);
             }
-            branch = branch.below.get(changed.names().get(depth));
+            branch = branch.children.get(changed.names().get(depth));
             if (branch == null) {
                 return;
             }
@@ -111,10 +111,10 @@ final class WatchTree {
 
     /** Visits the watchers of keys, including hidden ones, that existed below a removed directory. */
     private static void forEachRemoved(Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
-        Deque<Branch> open = new ArrayDeque<>(top.below.values());
+        Deque<Branch> open = new ArrayDeque<>(top.children.values());
         while (!open.isEmpty()) {
             Branch branch = open.pop();
-            branch.below.values().forEach(open::push);
+            branch.children.values().forEach(open::push);
             for (V2Watcher watcher : branch.watches) {
                 if (!applied.removedDescendant(watcher.key())) {
                     break; // The other watchers of this branch have the same key, so skip them too.
@@ -132,7 +132,7 @@ final class WatchTree {
         while (!open.isEmpty()) {
             Branch branch = open.pop();
             all.addAll(branch.watches);
-            branch.below.values().forEach(open::push);
+            branch.children.values().forEach(open::push);
         }
         return all;
     }

@@ -19,8 +19,8 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
         }
         Optional<String> token = token(call);
         Optional<Caller> caller = token.isPresent()
-                ? holder(token.get(), auth)
-                : Optional.of(call.certifiedUser()
+                ? callerForToken(token.get(), auth)
+                : Optional.of(call.certificateUser()
                         .<Caller>map(name -> new Caller.User(name, auth.revision()))
                         .orElseGet(Caller.Anonymous::new));
         if (caller.orElse(null) instanceof Caller.User user) {
@@ -29,7 +29,7 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
         return caller;
     }
 
-    private Optional<Caller> holder(String token, AuthStore auth) {
+    private Optional<Caller> callerForToken(String token, AuthStore auth) {
         if (settings.jwt().isPresent()) {
             return settings.jwt()
                     .get()
@@ -41,14 +41,14 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
     }
 
     /** Returns whether the token is newer than this member's applied state, so that it cannot be validated yet. */
-    boolean isAhead(Call call, AuthStore auth) {
+    boolean isTokenAhead(Call call, AuthStore auth) {
         if (!auth.isEnabled()) {
             return false;
         }
         return settings.jwt().isEmpty()
                 ? token(call).filter(tokens::isAhead).isPresent()
                 : token(call)
-                        .flatMap(token -> JsonWebTokens.unverified(token, clock.instant()))
+                        .flatMap(token -> JsonWebTokens.unverifiedClaims(token, clock.instant()))
                         .filter(claims -> claims.authRevision() > auth.revision())
                         .isPresent();
     }

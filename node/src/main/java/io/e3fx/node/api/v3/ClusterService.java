@@ -168,10 +168,10 @@ final class ClusterService {
                         changes.request(change),
                         rejection -> rejection.ifPresentOrElse(
                                 problem -> responder.reject(status(problem)),
-                                () -> responder.send(response.apply(now())))));
+                                () -> responder.send(response.apply(applied())))));
     }
 
-    private Applied now() {
+    private Applied applied() {
         return context.member().consensus().applied();
     }
 

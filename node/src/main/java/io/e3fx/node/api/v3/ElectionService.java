@@ -35,7 +35,7 @@ final class ElectionService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                Rpc.waiting(
+                Rpc.longRunningUnary(
                         SERVICE + "Campaign",
                         List.of("election/campaign"),
                         CampaignRequest.getDefaultInstance(),
@@ -68,7 +68,7 @@ final class ElectionService {
                         new LockQueue(request.getName()),
                         call,
                         (place, _) -> CampaignResponse.newBuilder()
-                                .setHeader(place.joined())
+                                .setHeader(place.joinHeader())
                                 .setLeader(LeaderKey.newBuilder()
                                         .setName(request.getName())
                                         .setKey(KvMessages.message(place.key()))

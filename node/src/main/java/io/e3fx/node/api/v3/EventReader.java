@@ -44,28 +44,33 @@ final class EventReader {
     /**
      * A watcher's query for events.
      *
-     * @param from the first revision; must not be compacted
+     * @param fromRevision the first revision; must not be compacted
      * @param revision the current revision
-     * @param catchesUp whether the watcher is behind, in which case one response may span several revisions
+     * @param isCatchingUp whether the watcher is behind, in which case one response may span several revisions
      */
     record Query(
-            KeyRange keys, List<FilterType> filters, boolean withPrevKv, long from, long revision, boolean catchesUp) {}
+            KeyRange keys,
+            List<FilterType> filters,
+            boolean withPrevKv,
+            long fromRevision,
+            long revision,
+            boolean isCatchingUp) {}
 
     /**
      * The result of a query.
      *
-     * @param newest the last revision included
-     * @param next the next revision that changed the keys, or the current revision plus one if there is none
+     * @param lastEventRevision the last revision included
+     * @param nextRevision the next revision that changed the keys, or the current revision plus one if there is none
      * @param encoded the events as a serialized response, if they are small and several watchers read them
      */
     record Read(
             Query query,
             List<Event> events,
-            long newest,
-            long next,
+            long lastEventRevision,
+            long nextRevision,
             @Nullable ByteString encoded) {
-        Read(Query query, List<Event> events, long newest, long next) {
-            this(query, events, newest, next, null);
+        Read(Query query, List<Event> events, long lastEventRevision, long nextRevision) {
+            this(query, events, lastEventRevision, nextRevision, null);
         }
     }
 
@@ -78,7 +83,7 @@ final class EventReader {
                         .addAllEvents(known.events())
                         .build()
                         .toByteString();
-                known = new Read(query, known.events(), known.newest(), known.next(), encoded);
+                known = new Read(query, known.events(), known.lastEventRevision(), known.nextRevision(), encoded);
                 last = known;
             }
             return known;
@@ -97,11 +102,11 @@ final class EventReader {
         List<Event> events = new ArrayList<>();
         int revisions = 0;
         long bytes = 0;
-        long newest = query.from();
-        long at = keyspace.nextChange(query.from(), query.keys());
+        long lastEventRevision = query.fromRevision();
+        long at = keyspace.nextChange(query.fromRevision(), query.keys());
         while (at <= query.revision()
                 && (events.isEmpty()
-                        || (query.catchesUp()
+                        || (query.isCatchingUp()
                                 && revisions < MAX_REVISIONS
                                 && bytes < MAX_BYTES
                                 && events.size() < MAX_EVENTS))) {
@@ -110,15 +115,15 @@ final class EventReader {
                 // A revision with many events gets its own response.
                 return events.isEmpty()
                         ? new Read(query, found, at, keyspace.nextChange(at + 1, query.keys()))
-                        : new Read(query, List.copyOf(events), newest, at);
+                        : new Read(query, List.copyOf(events), lastEventRevision, at);
             }
             events.addAll(found);
             bytes += bytes(found);
             revisions++;
-            newest = at;
+            lastEventRevision = at;
             at = keyspace.nextChange(at + 1, query.keys());
         }
-        return new Read(query, List.copyOf(events), newest, at);
+        return new Read(query, List.copyOf(events), lastEventRevision, at);
     }
 
     private static List<Event> events(Keyspace keyspace, long atRevision, Query query) {

@@ -39,7 +39,7 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
     private final BidiStream<Q, R> delegate;
     private final Queue<Delayed> delayed = new ArrayDeque<>();
     private Optional<Q> write = Optional.empty();
-    private Optional<CompletableFuture<Void>> lost = Optional.empty();
+    private Optional<CompletableFuture<Void>> responseHold = Optional.empty();
 
     private FaultyStream(Call call, ClientFaults faults, BidiStream<Q, R> delegate) {
         this.call = call;
@@ -47,8 +47,8 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
         this.delegate = delegate;
     }
 
-    static <Q extends Message, R extends Message> Rpc<Q, R> on(Rpc<Q, R> method) {
-        return method.openedBy(call -> {
+    static <Q extends Message, R extends Message> Rpc<Q, R> wrap(Rpc<Q, R> method) {
+        return method.withOpener(call -> {
             BidiStream<Q, R> stream = method.opener().open(call);
             Optional<ClientFaults> faults = call.faults();
             return faults.isEmpty() || (faults.get().isIdle() && method.kind() != Rpc.Kind.BIDIRECTIONAL)
@@ -69,14 +69,14 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
     }
 
     @Override
-    public void receivedAll() {
-        delayed.add(new Delayed(Optional.empty(), delegate::receivedAll));
+    public void onHalfClose() {
+        delayed.add(new Delayed(Optional.empty(), delegate::onHalfClose));
     }
 
     @Override
     public Next<R> next() {
-        if (lost.isPresent()) {
-            return lost.get().isDone() ? new Next.End<>(Statuses.TIMED_OUT) : new Next.Nothing<>();
+        if (responseHold.isPresent()) {
+            return responseHold.get().isDone() ? new Next.End<>(Statuses.TIMED_OUT) : new Next.Nothing<>();
         }
         Next<R> next;
         do {
@@ -86,9 +86,9 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
             next = delegate.next();
         } while (next instanceof Next.Nothing && isDue());
         if (next instanceof Next.Response && write.isPresent()) {
-            lost = hold(ClientFault.Kind.LOSE_RESPONSES, write.get());
+            responseHold = hold(ClientFault.Kind.LOSE_RESPONSES, write.get());
         }
-        return lost.isPresent() ? next() : next;
+        return responseHold.isPresent() ? next() : next;
     }
 
     private boolean isDue() {
@@ -102,7 +102,7 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
                 kind,
                 prefix -> RecordedStream.spans(request)
                         .anyMatch(span -> new KeyRange(KvMessages.bytes(span.key()), KvMessages.bytes(span.end()))
-                                .touches(prefix)));
+                                .overlapsPrefix(prefix)));
         var _ = hold.map(held -> held.thenRun(call::wakeUp));
         return hold;
     }
@@ -115,19 +115,19 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
     }
 
     @Override
-    public void sending(int bytes) {
-        delegate.sending(bytes);
+    public void onSend(int bytes) {
+        delegate.onSend(bytes);
     }
 
     @Override
-    public void endsWith(CallStatus status) {
-        delegate.endsWith(status);
+    public void onEnd(CallStatus status) {
+        delegate.onEnd(status);
     }
 
     @Override
     public void close() {
         delayed.forEach(request -> request.hold().ifPresent(hold -> hold.cancel(false)));
-        lost.ifPresent(hold -> hold.cancel(false));
+        responseHold.ifPresent(hold -> hold.cancel(false));
         delegate.close();
     }
 }

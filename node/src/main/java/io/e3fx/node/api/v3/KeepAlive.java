@@ -66,7 +66,7 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
     }
 
     @Override
-    public void receivedAll() {
+    public void onHalfClose() {
         isHalfClosed = true;
     }
 

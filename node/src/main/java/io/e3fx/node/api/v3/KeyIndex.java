@@ -24,20 +24,20 @@ final class KeyIndex<T> {
     private int size;
 
     /** Adds a watcher, which must not be present yet. */
-    void add(KeyRange keys, T reader) {
+    void add(KeyRange keys, T watcher) {
         size++;
         ByteString prefix = prefix(keys);
         byPrefix.computeIfAbsent(prefix, added -> {
                     prefixCounts[added.length()]++;
                     return HashMap.newHashMap(1);
                 })
-                .put(reader, keys);
+                .put(watcher, keys);
     }
 
     /** Removes a watcher if it is present. */
-    void remove(KeyRange keys, T reader) {
+    void remove(KeyRange keys, T watcher) {
         byPrefix.computeIfPresent(prefix(keys), (prefix, readers) -> {
-            size -= readers.remove(reader) == null ? 0 : 1;
+            size -= readers.remove(watcher) == null ? 0 : 1;
             if (!readers.isEmpty()) {
                 return readers;
             }
@@ -55,9 +55,9 @@ final class KeyIndex<T> {
         int longest = Math.min(key.length(), MAX_PREFIX_BYTES);
         for (int length = 0; length <= longest; length++) {
             if (prefixCounts[length] > 0) {
-                byPrefix.getOrDefault(key.first(length), Map.of()).forEach((reader, keys) -> {
+                byPrefix.getOrDefault(key.first(length), Map.of()).forEach((watcher, keys) -> {
                     if (keys.contains(key)) {
-                        consumer.accept(reader);
+                        consumer.accept(watcher);
                     }
                 });
             }

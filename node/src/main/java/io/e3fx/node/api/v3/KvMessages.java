@@ -137,12 +137,12 @@ final class KvMessages {
         };
     }
 
-    private static Set<Option> options(boolean one, Option first, boolean other, Option second) {
+    private static Set<Option> options(boolean hasFirst, Option first, boolean hasSecond, Option second) {
         Set<Option> options = EnumSet.noneOf(Option.class);
-        if (one) {
+        if (hasFirst) {
             options.add(first);
         }
-        if (other) {
+        if (hasSecond) {
             options.add(second);
         }
         return options;
@@ -206,9 +206,9 @@ final class KvMessages {
             return new LazyMessage(
                     message.build(),
                     TxnResponse.RESPONSES_FIELD_NUMBER,
-                    LazyList.lazy(parts.size(), () -> parts.stream().map(KvMessages::part)));
+                    LazyList.lazy(parts.size(), () -> parts.stream().map(KvMessages::responseOp)));
         }
-        parts.forEach(part -> message.addResponses((ResponseOp) part(part)));
+        parts.forEach(part -> message.addResponses((ResponseOp) responseOp(part)));
         return message.build();
     }
 
@@ -225,22 +225,22 @@ final class KvMessages {
     /**
      * Converts one result of a transaction. Its header has only the revision; a nested transaction has an empty header.
      */
-    private static Message part(V3Response response) {
+    private static Message responseOp(V3Response response) {
         ResponseHeader header =
                 ResponseHeader.newBuilder().setRevision(response.revision()).build();
         return switch (response) {
-            case V3Response.Range range -> part(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(range, header));
-            case V3Response.Put put -> part(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(put, header));
+            case V3Response.Range range -> responseOp(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(range, header));
+            case V3Response.Put put -> responseOp(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(put, header));
             case V3Response.DeleteRange deleted ->
-                part(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleteRange(deleted, header));
+                responseOp(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleteRange(deleted, header));
             case V3Response.Txn txn ->
-                part(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(txn, ResponseHeader.getDefaultInstance()));
+                responseOp(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(txn, ResponseHeader.getDefaultInstance()));
             case V3Response.Alarms _, V3Response.Done _ ->
                 throw new IllegalStateException("not a transaction operation");
         };
     }
 
-    private static Message part(int fieldNumber, Message response) {
+    private static Message responseOp(int fieldNumber, Message response) {
         ResponseOp.Builder op = ResponseOp.newBuilder();
         return switch (response) {
             case RangeResponse range -> op.setResponseRange(range).build();

@@ -83,11 +83,11 @@ final class KvService {
 
     /** Validates the request. If it is invalid, rejects the call and returns false. */
     private boolean isWellFormed(V3Request<?> request, Responder<?> responder) {
-        if (request.bytes() > limits.requestBytes()) {
+        if (request.bytes() > limits.maxRequestBytes()) {
             responder.reject(TOO_LARGE);
             return false;
         }
-        Optional<V3Rejection> rejection = RequestCheck.rejection(request, limits.txnOps());
+        Optional<V3Rejection> rejection = RequestCheck.rejection(request, limits.maxTxnOps());
         rejection.ifPresent(reason -> responder.reject(Statuses.of(reason)));
         return rejection.isEmpty();
     }

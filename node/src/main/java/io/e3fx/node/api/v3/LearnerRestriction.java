@@ -24,12 +24,12 @@ record LearnerRestriction(ServedMember member) {
             }
             BidiStream<Q, R> stream = method.opener().open(call);
             stream.receive(request);
-            stream.receivedAll();
+            stream.onHalfClose();
             return stream;
         });
         // A streaming method that learners do not serve is rejected at once, without waiting for its first request.
         boolean dependsOnRequest = method.isUnary() || isSupported(method.emptyRequest());
-        return method.openedBy(call -> {
+        return method.withOpener(call -> {
             if (!member.isLearner()) {
                 return method.opener().open(call);
             }
@@ -48,7 +48,7 @@ record LearnerRestriction(ServedMember member) {
         public void receive(Q request) {}
 
         @Override
-        public void receivedAll() {}
+        public void onHalfClose() {}
 
         @Override
         public Next<R> next() {

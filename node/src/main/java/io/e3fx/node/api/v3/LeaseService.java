@@ -77,7 +77,7 @@ final class LeaseService {
 
     private void grant(Call call, LeaseGrantRequest message, Responder<LeaseGrantResponse> responder) {
         long id = message.getID() == 0 ? newId() : message.getID();
-        long ttlSeconds = Math.max(limits.leaseSeconds(), message.getTTL());
+        long ttlSeconds = Math.max(limits.minLeaseTtlSeconds(), message.getTTL());
         context.propose(
                 call,
                 new V3Request.LeaseGrant(id, ttlSeconds),
@@ -106,8 +106,8 @@ final class LeaseService {
     private void timeToLive(Call call, LeaseTimeToLiveRequest message, Responder<Message> responder) {
         context.whenReady(
                 responder,
-                () -> times.remaining(message.getID()),
-                left ->
+                () -> times.remainingTtl(message.getID()),
+                remainingTtl ->
                         // Read linearizably, because this member may lag behind the leader that supplied the TTL.
                         context.read(
                                 call,
@@ -116,18 +116,18 @@ final class LeaseService {
                                         ? new RequiredPermission.LeaseKeys(V3Permission.Type.READ, message.getID())
                                         : new RequiredPermission.AnyUser(),
                                 responder,
-                                applied -> responder.send(response(message, left, applied))));
+                                applied -> responder.send(response(message, remainingTtl, applied))));
     }
 
-    private Message response(LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
+    private Message response(LeaseTimeToLiveRequest message, Optional<Duration> remainingTtl, Applied applied) {
         LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
                 .setHeader(context.header(applied, applied.state().v3().revision()))
                 .setID(message.getID());
         V3Lease lease = applied.state().v3().leases().byId().get(message.getID());
-        if (lease == null || left.isEmpty()) {
+        if (lease == null || remainingTtl.isEmpty()) {
             return response.setTTL(NO_LEASE).build();
         }
-        response.setTTL(left.get().toSeconds()).setGrantedTTL(lease.ttlSeconds());
+        response.setTTL(remainingTtl.get().toSeconds()).setGrantedTTL(lease.ttlSeconds());
         if (!message.getKeys()) {
             return response.build();
         }

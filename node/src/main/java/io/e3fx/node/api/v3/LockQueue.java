@@ -32,17 +32,17 @@ record LockQueue(ByteString name) {
         Compare hasValue =
                 new Compare(KeyRange.of(key), Compare.Result.EQUAL, new Compare.Value(KvMessages.bytes(value)));
         return new V3Request.Txn(
-                List.of(created(key, 0)),
+                List.of(createRevisionEquals(key, 0)),
                 List.of(put, count),
                 List.of(get(KeyRange.of(key)), new V3Request.Txn(List.of(hasValue), List.of(), List.of(put)), count));
     }
 
     /** Builds a transaction that runs {@code op} only if the key still has this create revision. */
     static V3Request.Txn ifStillExists(io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
-        return new V3Request.Txn(List.of(created(key, createRevision)), List.of(op), List.of());
+        return new V3Request.Txn(List.of(createRevisionEquals(key, createRevision)), List.of(op), List.of());
     }
 
-    private static Compare created(io.e3fx.node.v3.ByteString key, long revision) {
+    private static Compare createRevisionEquals(io.e3fx.node.v3.ByteString key, long revision) {
         return new Compare(KeyRange.of(key), Compare.Result.EQUAL, new Compare.Create(revision));
     }
 
@@ -51,7 +51,7 @@ record LockQueue(ByteString name) {
     }
 
     io.e3fx.node.v3.ByteString key(long lease) {
-        return KvMessages.bytes(below(Long.toString(lease, 16)));
+        return KvMessages.bytes(childKey(Long.toString(lease, 16)));
     }
 
     /** Returns the key that holds the lock. */
@@ -60,7 +60,7 @@ record LockQueue(ByteString name) {
     }
 
     /** Returns the key that is queued directly ahead of the key with this create revision. */
-    Optional<KeyValue> before(V3Store store, long createRevision) {
+    Optional<KeyValue> predecessor(V3Store store, long createRevision) {
         return keys(store).stream()
                 .filter(other -> other.createRevision() < createRevision)
                 .max(BY_AGE);
@@ -81,10 +81,10 @@ record LockQueue(ByteString name) {
     /** Returns the key range of the queue. */
     KeyRange keys() {
         // The range of the prefix "NAME/" ends at "NAME0", because '0' is the character after '/'.
-        return KvMessages.keys(below(""), name.concat(ByteString.copyFromUtf8("0")));
+        return KvMessages.keys(childKey(""), name.concat(ByteString.copyFromUtf8("0")));
     }
 
-    private ByteString below(String rest) {
+    private ByteString childKey(String rest) {
         return name.concat(ByteString.copyFromUtf8("/" + rest));
     }
 }

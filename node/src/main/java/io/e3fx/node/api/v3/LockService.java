@@ -22,7 +22,7 @@ final class LockService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                Rpc.waiting(
+                Rpc.longRunningUnary(
                         "/v3lockpb.Lock/Lock",
                         List.of("lock/lock"),
                         LockRequest.getDefaultInstance(),

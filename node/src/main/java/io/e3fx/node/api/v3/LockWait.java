@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockWait<M> implements ResponseStream<M> {
     /** The TTL of the lease granted to a client that supplies none. */
-    private static final long OWN_TTL_SECONDS = 60;
+    private static final long SESSION_TTL_SECONDS = 60;
 
     private final Waiting waiting;
     private final LockQueue queue;
@@ -34,7 +34,7 @@ final class LockWait<M> implements ResponseStream<M> {
     private volatile @Nullable CallStatus rejection;
     private volatile @Nullable Place place;
     private volatile boolean isClosed;
-    private Optional<KeyValue> before = Optional.empty();
+    private Optional<KeyValue> predecessor = Optional.empty();
     private boolean hasResponded;
 
     /**
@@ -48,9 +48,9 @@ final class LockWait<M> implements ResponseStream<M> {
     /**
      * A caller's entry in the lock's queue.
      *
-     * @param joined the response header of the transaction that put the caller's key
+     * @param joinHeader the response header of the transaction that put the caller's key
      */
-    record Place(long lease, io.e3fx.node.v3.ByteString key, long createRevision, ResponseHeader joined) {}
+    record Place(long lease, io.e3fx.node.v3.ByteString key, long createRevision, ResponseHeader joinHeader) {}
 
     /**
      * Creates a call that starts waiting when {@link #join} is called.
@@ -70,13 +70,13 @@ final class LockWait<M> implements ResponseStream<M> {
      * @param lease the key's lease; 0 to grant a new lease for this call
      */
     LockWait<M> join(long lease, ByteString value) {
-        waiting.feed().join(call);
+        waiting.feed().register(call);
         if (lease == 0) {
             long own = LeaseService.newId();
             waiting.steps()
                     .propose(
                             call,
-                            new V3Request.LeaseGrant(own, OWN_TTL_SECONDS),
+                            new V3Request.LeaseGrant(own, SESSION_TTL_SECONDS),
                             this::reject,
                             (_, _) -> put(own, value));
         } else {
@@ -125,24 +125,25 @@ final class LockWait<M> implements ResponseStream<M> {
         if (!LockQueue.exists(store, mine.key(), mine.createRevision())) {
             return new Next.End<>(LockSteps.error("mutex: session is expired"));
         }
-        if (before.filter(other -> LockQueue.exists(store, other.key(), other.createRevision()))
+        if (predecessor
+                .filter(other -> LockQueue.exists(store, other.key(), other.createRevision()))
                 .isPresent()) {
             return new Next.Nothing<>();
         }
-        boolean hasWaited = before.isPresent();
-        before = queue.before(store, mine.createRevision());
-        if (before.isPresent()) {
+        boolean hasWaited = predecessor.isPresent();
+        predecessor = queue.predecessor(store, mine.createRevision());
+        if (predecessor.isPresent()) {
             return new Next.Nothing<>();
         }
         hasResponded = true;
         ResponseHeader now = waiting.steps().context().header(applied, store.revision());
-        return new Next.Response<>(response.apply(mine, hasWaited ? now : mine.joined()));
+        return new Next.Response<>(response.apply(mine, hasWaited ? now : mine.joinHeader()));
     }
 
     @Override
     public void close() {
         isClosed = true;
-        waiting.feed().leave(call);
+        waiting.feed().unregister(call);
         if (!hasResponded) {
             leave();
         }

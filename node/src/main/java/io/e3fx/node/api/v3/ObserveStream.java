@@ -29,7 +29,7 @@ final class ObserveStream implements ResponseStream<LeaderResponse> {
     }
 
     ObserveStream begin() {
-        waiting.feed().join(call);
+        waiting.feed().register(call);
         waiting.steps()
                 .read(
                         call,
@@ -82,6 +82,6 @@ final class ObserveStream implements ResponseStream<LeaderResponse> {
 
     @Override
     public void close() {
-        waiting.feed().leave(call);
+        waiting.feed().unregister(call);
     }
 }

@@ -41,7 +41,7 @@ final class ReadyWatchers {
      * Clears the pending wake-up, so that the next wake-up is delivered. The stream calls this before it polls the
      * queue.
      */
-    void awake() {
+    void clearWakeUp() {
         isWoken.set(false);
     }
 }

@@ -51,10 +51,10 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
         delegate = method.opener().open(this);
     }
 
-    static <Q extends Message, R extends Message> Rpc<Q, R> on(Rpc<Q, R> method, ClientStats clients) {
+    static <Q extends Message, R extends Message> Rpc<Q, R> wrap(Rpc<Q, R> method, ClientStats clients) {
         String last = method.path().substring(method.path().lastIndexOf('/') + 1);
         String name = method.path().startsWith("/grpc.health") ? "Health" + last : last;
-        return method.openedBy(call -> new RecordedStream<>(method, name, call, clients));
+        return method.withOpener(call -> new RecordedStream<>(method, name, call, clients));
     }
 
     @Override
@@ -91,8 +91,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
                 recorded.flush(watch.getCompactRevision() > 0 ? "Compacted" : "");
                 recorded.watchClosed(watch.getWatchId());
             }
-            case LeaseGrantResponse lease -> recorded.holdsLease(lease.getID());
-            case LeaseKeepAliveResponse lease when lease.getTTL() > 0 -> recorded.holdsLease(lease.getID());
+            case LeaseGrantResponse lease -> recorded.recordLease(lease.getID());
+            case LeaseKeepAliveResponse lease when lease.getTTL() > 0 -> recorded.recordLease(lease.getID());
             case AuthenticateResponse _ -> authenticated(claimedUser);
             default -> {}
         }
@@ -141,7 +141,7 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     }
 
     @Override
-    public void sending(int bytes) {
+    public void onSend(int bytes) {
         recorded.count(0, 0, bytes);
         if (isStream) {
             recorded.flush("");
@@ -149,9 +149,9 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     }
 
     @Override
-    public void endsWith(CallStatus status) {
+    public void onEnd(CallStatus status) {
         outcome = status.code();
-        delegate.endsWith(status);
+        delegate.onEnd(status);
     }
 
     @Override
@@ -172,8 +172,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     }
 
     @Override
-    public void receivedAll() {
-        delegate.receivedAll();
+    public void onHalfClose() {
+        delegate.onHalfClose();
     }
 
     @Override
@@ -182,8 +182,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     }
 
     @Override
-    public Optional<String> certifiedUser() {
-        return call.certifiedUser();
+    public Optional<String> certificateUser() {
+        return call.certificateUser();
     }
 
     @Override

@@ -51,7 +51,7 @@ final class RequiredLeader {
     <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
         Rpc<Q, R> rejecting = Rpc.unary(
                 method.path(), List.of(), method.emptyRequest(), (_, _, responder) -> responder.reject(NO_LEADER));
-        return method.openedBy(call -> {
+        return method.withOpener(call -> {
             if (call.metadata("hasleader").filter("true"::equals).isEmpty()) {
                 return method.opener().open(call);
             }
@@ -127,8 +127,8 @@ final class RequiredLeader {
         }
 
         @Override
-        public void receivedAll() {
-            stream.receivedAll();
+        public void onHalfClose() {
+            stream.onHalfClose();
         }
 
         @Override

@@ -39,9 +39,9 @@ import org.slf4j.LoggerFactory;
  * <p>Reads and writes take the call, so that a service cannot forget authorization. A service specifies the permission
  * that a read requires. The permissions of a write are derived from the request and checked at apply time.
  *
- * @param store becomes ready, permanently, once the cluster's data format includes a v3 store
+ * @param storeReadiness becomes ready, permanently, once the cluster's data format includes a v3 store
  */
-record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcrypt bcrypt) {
+record ServiceContext(ServedMember member, Readiness storeReadiness, Callers callers, Bcrypt bcrypt) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceContext.class);
 
     /** Password checks get half of the CPUs, so that a flood of wrong passwords cannot starve other requests. */
@@ -51,8 +51,12 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     /** The capacity of the password check queue. With a longer queue, requests would wait for seconds. */
     private static final int MAX_WAITING_PASSWORDS = 64;
 
-    ServiceContext(ServedMember member, Readiness store, Callers callers) {
-        this(member, store, callers, new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS, member.passwordThreads()));
+    ServiceContext(ServedMember member, Readiness storeReadiness, Callers callers) {
+        this(
+                member,
+                storeReadiness,
+                callers,
+                new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS, member.passwordThreads()));
     }
 
     /** The consistency level of a read. */
@@ -126,7 +130,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             BiFunction<? super R, Committed<?>, ? extends M> toMessage) {
         whenDone(
                 responder,
-                member.consensus().propose(proposal.by(caller, member.clock().instant())),
+                member.consensus()
+                        .propose(proposal.toCommand(caller, member.clock().instant())),
                 committed -> {
                     switch (committed.outcome()) {
                         case V3Outcome.Succeeded<R>(R response) -> responder.send(toMessage.apply(response, committed));
@@ -138,7 +143,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     /** Creates the command to propose for a caller. */
     @FunctionalInterface
     interface Proposal<R extends V3Response> {
-        Command<V3Outcome<R>> by(Caller caller, Instant acceptedAt);
+        Command<V3Outcome<R>> toCommand(Caller caller, Instant acceptedAt);
     }
 
     /** Converts the store's result into a response message. */
@@ -189,7 +194,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         }
         RootCheck check = v2Root();
         BasicCredentials credentials = BasicCredentials.of(Callers.token(call).orElse(""));
-        whenDone(responder, check.isRoot(state, credentials, call.certifiedUser()), isRoot -> {
+        whenDone(responder, check.isRoot(state, credentials, call.certificateUser()), isRoot -> {
             if (isRoot) {
                 granted.run();
             } else {
@@ -208,7 +213,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
      * usually already complete.
      */
     CompletableFuture<Optional<CallStatus>> rejection(Call call, RequiredPermission required) {
-        return ready(() -> stateForToken(call))
+        return startWhenReady(() -> stateForToken(call))
                 .thenApply(applied -> rejection(call, required, applied.state()).map(Statuses::of))
                 .exceptionally(failure -> Optional.of(Statuses.of(failure)));
     }
@@ -227,7 +232,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     /** Returns the applied state, once this member has applied the entries that the auth token depends on. */
     private CompletableFuture<Applied> stateForToken(Call call) {
         Applied applied = member.consensus().applied();
-        return callers.isAhead(call, applied.state().v3Auth())
+        return callers.isTokenAhead(call, applied.state().v3Auth())
                 ? member.consensus().readBarrier()
                 : CompletableFuture.completedFuture(applied);
     }
@@ -265,13 +270,16 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
      * Runs a cluster operation, without authorization, once this member is ready. Responds with an error if it fails.
      */
     <T> void whenReady(Responder<?> responder, ClusterOperation<T> operation, Consumer<? super T> consumer) {
-        whenDone(responder, ready(operation), consumer);
+        whenDone(responder, startWhenReady(operation), consumer);
     }
 
-    private <T> CompletableFuture<T> ready(ClusterOperation<T> operation) {
-        return member.readiness().isReady() && store.isReady()
+    private <T> CompletableFuture<T> startWhenReady(ClusterOperation<T> operation) {
+        return member.readiness().isReady() && storeReadiness.isReady()
                 ? operation.start()
-                : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> operation.start());
+                : member.readiness()
+                        .await()
+                        .thenCompose(_ -> storeReadiness.await())
+                        .thenCompose(_ -> operation.start());
     }
 
     /**

@@ -23,7 +23,7 @@ public final class StoreFeed implements StateListener {
     /** The watcher limit, which bounds memory use. Each watcher takes a few hundred bytes. */
     static final int MAX_WATCHERS = 100_000;
 
-    private final Readiness store;
+    private final Readiness storeReadiness;
     private final AuthTokens tokens = new AuthTokens();
     private final EventReader reader = new EventReader();
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
@@ -40,15 +40,15 @@ public final class StoreFeed implements StateListener {
      * @param timeout the maximum time that a request waits for the v3 store to become available
      */
     public StoreFeed(Duration timeout) {
-        this.store = new Readiness(timeout);
+        this.storeReadiness = new Readiness(timeout);
     }
 
     /**
      * Returns the tracker of whether the v3 store is available. The store is available once the cluster uses
      * {@link DataFormat#TWO} or later.
      */
-    Readiness store() {
-        return store;
+    Readiness storeReadiness() {
+        return storeReadiness;
     }
 
     AuthTokens tokens() {
@@ -60,28 +60,28 @@ public final class StoreFeed implements StateListener {
         return reader;
     }
 
-    /** Registers the call to be woken on every new revision, until {@link #leave}. */
-    void join(Call call) {
+    /** Registers the call to be woken on every new revision, until {@link #unregister}. */
+    void register(Call call) {
         calls.add(call);
     }
 
-    void leave(Call call) {
+    void unregister(Call call) {
         calls.remove(call);
     }
 
     /**
-     * Registers the watcher to be notified of changes to its keys, until {@link #leave(Watcher)}.
+     * Registers the watcher to be notified of changes to its keys, until {@link #unregister(Watcher)}.
      *
      * @return the current revision; notifications start after it
      */
-    long join(Watcher watcher) {
+    long register(Watcher watcher) {
         synchronized (watchers) {
             watchers.add(watcher.keys(), watcher);
             return revision;
         }
     }
 
-    void leave(Watcher watcher) {
+    void unregister(Watcher watcher) {
         synchronized (watchers) {
             watchers.remove(watcher.keys(), watcher);
         }
@@ -122,19 +122,19 @@ public final class StoreFeed implements StateListener {
     public void replaced(Applied applied) {
         advance(applied, woken -> {
             long first = revision + 1;
-            watchers.forEach(watcher -> notifyWatcher(watcher, Math.max(first, watcher.next()), woken));
+            watchers.forEach(watcher -> notifyWatcher(watcher, Math.max(first, watcher.nextRevision()), woken));
         });
     }
 
     private static void notifyWatcher(Watcher watcher, long changedAt, List<Watcher> woken) {
-        if (watcher.changed(changedAt)) {
+        if (watcher.markChanged(changedAt)) {
             woken.add(watcher);
         }
     }
 
     private void advance(Applied applied, Consumer<List<Watcher>> notifier) {
-        if (!store.isReady() && applied.state().format() != DataFormat.ONE) {
-            store.ready();
+        if (!storeReadiness.isReady() && applied.state().format() != DataFormat.ONE) {
+            storeReadiness.ready();
         }
         if (!applied.state().v3Auth().isEnabled()) {
             tokens.clear();

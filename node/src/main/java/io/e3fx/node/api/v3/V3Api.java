@@ -38,13 +38,13 @@ public final class V3Api {
             WatchSettings watching,
             AuthSettings auth) {
         ServiceContext context =
-                new ServiceContext(member, feed.store(), new Callers(feed.tokens(), member.clock(), auth));
+                new ServiceContext(member, feed.storeReadiness(), new Callers(feed.tokens(), member.clock(), auth));
         RequiredLeader leader = new RequiredLeader(member.consensus(), watching.noLeaderTimeout());
         LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();
         methods.addAll(new KvService(context, limits).methods());
         methods.add(new WatchService(context, feed, watching.progressInterval()).watch());
-        methods.addAll(new ClusterService(context, changes, limits.learners()).methods());
+        methods.addAll(new ClusterService(context, changes, limits.maxLearners()).methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(new AuthService(context, new PasswordHashing(context)).methods());
         methods.addAll(HealthService.methods());
@@ -53,7 +53,7 @@ public final class V3Api {
         methods.addAll(new ElectionService(waiting).methods());
         LearnerRestriction learner = new LearnerRestriction(member);
         return methods.stream()
-                .<Rpc<?, ?>>map(method -> FaultyStream.on(RecordedStream.on(
+                .<Rpc<?, ?>>map(method -> FaultyStream.wrap(RecordedStream.wrap(
                         learner.enforcedOn(leader.enforcedOn(method)),
                         member.stats().clients())))
                 .toList();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One watcher on a stream. It buffers no events: it tracks its first unread revision and reads from the store when the
- * stream can send. {@link #changed} may be called on any thread; the stream calls the other methods serially.
+ * stream can send. {@link #markChanged} may be called on any thread; the stream calls the other methods serially.
  */
 final class Watcher {
     private static final long NOTHING = Long.MAX_VALUE;
@@ -24,12 +24,12 @@ final class Watcher {
     private final WatchCreateRequest request;
 
     /** The oldest unread revision that may have changed the watched keys, or {@code NOTHING} if there is none. */
-    private final AtomicLong unread = new AtomicLong(NOTHING);
+    private final AtomicLong firstUnreadRevision = new AtomicLong(NOTHING);
 
     /** The next revision to read; earlier ones were already read or not requested. */
-    private volatile long next;
+    private volatile long nextRevision;
 
-    private boolean catchesUp;
+    private boolean isCatchingUp;
 
     /** Whether no events were sent in the current progress interval. */
     private boolean isSilent = true;
@@ -55,8 +55,8 @@ final class Watcher {
         this.id = id;
         this.keys = keys;
         this.request = request;
-        this.next = start;
-        this.catchesUp = start <= revision;
+        this.nextRevision = start;
+        this.isCatchingUp = start <= revision;
     }
 
     long id() {
@@ -73,19 +73,19 @@ final class Watcher {
     }
 
     /** Returns the next revision to read. */
-    long next() {
-        return next;
+    long nextRevision() {
+        return nextRevision;
     }
 
     /**
      * Records a change to the watched keys. If the watcher had no unread changes, adds it to the stream's ready queue
      * and returns true.
      */
-    boolean changed(long atRevision) {
-        if (atRevision < next) {
+    boolean markChanged(long atRevision) {
+        if (atRevision < nextRevision) {
             return false;
         }
-        boolean isFirst = unread.getAndAccumulate(atRevision, Math::min) == NOTHING;
+        boolean isFirst = firstUnreadRevision.getAndAccumulate(atRevision, Math::min) == NOTHING;
         if (isFirst) {
             readyQueue.add(this);
         }
@@ -98,8 +98,8 @@ final class Watcher {
     }
 
     /** Returns the revision up to which all events have been read. */
-    long seen() {
-        return Math.max(next, unread.get()) - 1;
+    long syncedRevision() {
+        return Math.max(nextRevision, firstUnreadRevision.get()) - 1;
     }
 
     /**
@@ -134,13 +134,13 @@ final class Watcher {
     /**
      * Reads the events of the next revision, or of several revisions while catching up.
      *
-     * @param announced the revision up to which {@link #changed} has already been called for all changes
+     * @param notifiedRevision the revision up to which {@link #markChanged} has already been called for all changes
      * @param store supplies the latest state
      */
-    Update read(long announced, Supplier<Keyspace> store) {
+    Update read(long notifiedRevision, Supplier<Keyspace> store) {
         // Reset 'unread' before fetching the keyspace, so that no change is missed: a change made after the fetch sets
         // 'unread' again.
-        long from = Math.max(next, unread.getAndSet(NOTHING));
+        long from = Math.max(nextRevision, firstUnreadRevision.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {
             if (from < keyspace.compactedRevision()) {
@@ -155,22 +155,23 @@ final class Watcher {
         }
         if (owesProgress) {
             owesProgress = false;
-            return new Update.Events(List.of(), announced, null);
+            return new Update.Events(List.of(), notifiedRevision, null);
         }
         return new Update.None();
     }
 
     private Update.Events read(Keyspace keyspace, long from) {
         long revision = keyspace.revision();
-        catchesUp |= revision - from >= EventReader.MAX_REVISIONS;
+        isCatchingUp |= revision - from >= EventReader.MAX_REVISIONS;
         EventReader.Read read = reader.read(
                 keyspace,
-                new EventReader.Query(keys, request.getFiltersList(), request.getPrevKv(), from, revision, catchesUp));
-        long seen = catchesUp ? read.next() - 1 : read.newest();
-        next = read.next();
-        catchesUp &= next <= revision;
-        if (next <= revision) {
-            changed(next);
+                new EventReader.Query(
+                        keys, request.getFiltersList(), request.getPrevKv(), from, revision, isCatchingUp));
+        long seen = isCatchingUp ? read.nextRevision() - 1 : read.lastEventRevision();
+        nextRevision = read.nextRevision();
+        isCatchingUp &= nextRevision <= revision;
+        if (nextRevision <= revision) {
+            markChanged(nextRevision);
         }
         return new Update.Events(read.events(), seen, read.encoded());
     }

@@ -41,7 +41,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private static final CallStatus FRAGMENTS_DROPPED =
             new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
 
-    private static final CallStatus CUT =
+    private static final CallStatus INJECTED_DISCONNECT =
             new CallStatus(StatusCode.UNAVAILABLE, "e3fx: watch cut by an injected fault");
 
     /** The lowest possible key, which etcd substitutes for an empty key. */
@@ -72,7 +72,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<PendingCreate> pendingCreate = Optional.empty();
 
     /** The pending response to a create or cancel request, sent before any further events. */
-    private Optional<Message> due = Optional.empty();
+    private Optional<Message> pendingResponse = Optional.empty();
 
     /**
      * The rest of a fragmented response, which clients expect before anything else. Softly referenced, because it may keep an
@@ -92,7 +92,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<CompletableFuture<Void>> timer = Optional.empty();
 
     private final Optional<ClientFaults> faults;
-    private final Optional<CompletableFuture<Void>> cut;
+    private final Optional<CompletableFuture<Void>> injectedDisconnect;
 
     /** The watchers that an injected fault has stalled. Each is queued again when its future completes. */
     private final Map<Watcher, CompletableFuture<Void>> stalled = new HashMap<>();
@@ -104,13 +104,13 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         this.feed = feed;
         this.progressInterval = progressInterval;
         faults = call.faults();
-        cut = faults.map(ClientFaults::nextCut);
-        var _ = cut.map(hold -> hold.thenRun(call::wakeUp));
+        injectedDisconnect = faults.map(ClientFaults::nextDisconnect);
+        var _ = injectedDisconnect.map(hold -> hold.thenRun(call::wakeUp));
     }
 
     @Override
     public boolean acceptsRequests() {
-        return due.isEmpty() && fragments.isEmpty() && pendingCreate.isEmpty();
+        return pendingResponse.isEmpty() && fragments.isEmpty() && pendingCreate.isEmpty();
     }
 
     @Override
@@ -118,7 +118,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> authorize(request.getCreateRequest());
             case CANCEL_REQUEST ->
-                due = Optional.ofNullable(
+                pendingResponse = Optional.ofNullable(
                                 watchers.get(request.getCancelRequest().getWatchId()))
                         .map(this::cancel);
             case PROGRESS_REQUEST -> {
@@ -131,7 +131,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     /** Does nothing: watches continue after the client half-closes. */
     @Override
-    public void receivedAll() {}
+    public void onHalfClose() {}
 
     private void authorize(WatchCreateRequest request) {
         ByteString key = KvMessages.bytes(request.getKey());
@@ -158,8 +158,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         long start = request.getStartRevision() == 0 ? revision + 1 : request.getStartRevision();
         Watcher watcher = new Watcher(readyQueue, feed.reader(), id, keys, request, start, revision);
         watchers.put(id, watcher);
-        if (feed.join(watcher) >= start) {
-            watcher.changed(start);
+        if (feed.register(watcher) >= start) {
+            watcher.markChanged(start);
         }
         if (request.getProgressNotify() && timer.isEmpty()) {
             startTimer();
@@ -195,7 +195,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private void remove(Watcher watcher) {
         watchers.remove(watcher.id());
-        feed.leave(watcher);
+        feed.unregister(watcher);
         Optional.ofNullable(stalled.remove(watcher)).ifPresent(hold -> hold.cancel(false));
     }
 
@@ -211,15 +211,15 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     @Override
     public Next<Message> next() {
-        readyQueue.awake();
-        if (cut.isPresent() && cut.get().isDone()) {
-            return new Next.End<>(CUT);
+        readyQueue.clearWakeUp();
+        if (injectedDisconnect.isPresent() && injectedDisconnect.get().isDone()) {
+            return new Next.End<>(INJECTED_DISCONNECT);
         }
         if (fragments.isPresent()) {
             WatchFragmenter rest = fragments.get().get();
             return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Response<>(nextFragment(rest));
         }
-        if (due.isEmpty()
+        if (pendingResponse.isEmpty()
                 && pendingCreate.isPresent()
                 && pendingCreate.get().rejection().isDone()) {
             PendingCreate pending = pendingCreate.get();
@@ -228,15 +228,15 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             if (rejection.isPresent() && rejection.get().code() == StatusCode.UNAVAILABLE) {
                 return new Next.End<>(rejection.get());
             }
-            due = Optional.of(create(pending.request(), pending.keys(), rejection));
+            pendingResponse = Optional.of(create(pending.request(), pending.keys(), rejection));
         }
         if (isProgressDue) {
             isProgressDue = false;
             startTimer();
             watchers.values().stream().filter(Watcher::isProgressDue).forEach(readyQueue::add);
         }
-        Optional<Message> response = due.isPresent() ? due : update();
-        due = Optional.empty();
+        Optional<Message> response = pendingResponse.isPresent() ? pendingResponse : update();
+        pendingResponse = Optional.empty();
         return response.<Next<Message>>map(Next.Response::new).orElseGet(Next.Nothing::new);
     }
 
@@ -247,7 +247,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<Message> update() {
         while (true) {
             if (progressRequestedAt.isPresent() && watchersUntilCheck-- == 0) {
-                long seen = seenByAll();
+                long seen = minSyncedRevision();
                 if (seen >= progressRequestedAt.getAsLong()
                         && watchers.values().stream().noneMatch(this::stall)) {
                     progressRequestedAt = OptionalLong.empty();
@@ -273,7 +273,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             return false;
         }
         Optional<CompletableFuture<Void>> hold =
-                faults.get().hold(ClientFault.Kind.STALL_WATCHES, watcher.keys()::touches);
+                faults.get().hold(ClientFault.Kind.STALL_WATCHES, watcher.keys()::overlapsPrefix);
         hold.ifPresent(held -> {
             Optional.ofNullable(stalled.put(watcher, held)).ifPresent(earlier -> earlier.cancel(false));
             var _ = held.thenRun(() -> {
@@ -285,11 +285,11 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     }
 
     /** Returns the revision up to which all watchers have sent their events. */
-    private long seenByAll() {
+    private long minSyncedRevision() {
         // Read the feed's revision before the watchers' revisions. This order ensures that every watcher has been
         // notified of all changes up to the feed's revision.
         long announced = feed.revision();
-        return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
+        return watchers.values().stream().mapToLong(Watcher::syncedRevision).reduce(announced, Math::min);
     }
 
     private Optional<Message> update(Watcher watcher) {
@@ -344,7 +344,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     @Override
     public void close() {
         List.copyOf(watchers.values()).forEach(this::remove);
-        cut.ifPresent(hold -> hold.cancel(false));
+        injectedDisconnect.ifPresent(hold -> hold.cancel(false));
         timer.ifPresent(started -> started.cancel(false));
     }
 }

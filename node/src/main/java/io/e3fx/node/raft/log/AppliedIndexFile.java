@@ -41,7 +41,7 @@ public final class AppliedIndexFile implements Closeable {
     public static AppliedIndexFile of(RaftSettings settings) throws IOException {
         return new AppliedIndexFile(
                 settings.storage().peers().resolveSibling("applied-index"),
-                settings.self().data().value());
+                settings.self().dataId().value());
     }
 
     /**

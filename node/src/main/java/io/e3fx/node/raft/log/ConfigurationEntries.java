@@ -31,7 +31,7 @@ final class ConfigurationEntries {
      * Returns the request without the entries that are already in the log. The first remaining entry, if any, is new or
      * replaces a conflicting entry.
      */
-    static AppendEntriesRequestProto withoutKnown(AppendEntriesRequestProto request, RaftLog log) {
+    static AppendEntriesRequestProto withoutExistingEntries(AppendEntriesRequestProto request, RaftLog log) {
         int known = 0;
         while (known < request.getEntriesCount() && has(log, request.getEntries(known))) {
             known++;
@@ -50,7 +50,7 @@ final class ConfigurationEntries {
 
     /** Whether an entry in the request conflicts with an entry in the log, so that the log must be truncated. */
     static boolean truncates(AppendEntriesRequestProto request, RaftLog log) {
-        AppendEntriesRequestProto rest = withoutKnown(request, log);
+        AppendEntriesRequestProto rest = withoutExistingEntries(request, log);
         return rest.getEntriesCount() > 0 && replaces(rest, log);
     }
 
@@ -64,7 +64,7 @@ final class ConfigurationEntries {
      * Returns a copy of the request that has only the first entry and does not commit it. The caller then resends that
      * entry with the rest of the request, and Ratis would reject an entry that is already committed.
      */
-    static AppendEntriesRequestProto firstOf(AppendEntriesRequestProto request) {
+    static AppendEntriesRequestProto withOnlyFirstEntry(AppendEntriesRequestProto request) {
         LogEntryProto first = request.getEntries(0);
         return request.toBuilder()
                 .clearEntries()

@@ -24,7 +24,7 @@ final class IncomingSnapshots {
      * Deletes the directories of aborted transfers. Called before each new transfer, so that at most one transfer
      * directory exists.
      */
-    static void deleteBroken(Path folder) throws IOException {
+    static void deleteIncomplete(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             log.info("deleting an incomplete snapshot transfer from a leader: {}", transfer);
             Folders.delete(transfer);

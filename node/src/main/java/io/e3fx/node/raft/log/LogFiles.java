@@ -117,7 +117,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
                 break;
             }
             if (file.lastIndex().orElse(Long.MAX_VALUE) >= snapshotIndex) {
-                OptionalLong entries = RaftLogTail.entries(file.path());
+                OptionalLong entries = RaftLogTail.entryCount(file.path());
                 if (entries.isEmpty()) {
                     throw new IOException(corruption().orElseThrow());
                 }
@@ -180,7 +180,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
     /** Returns a one-line message that locates the first corruption, or empty if all segments are intact. */
     public Optional<String> corruption() throws IOException {
         for (LogFile file : all) {
-            OptionalLong position = RaftLogTail.corruption(file.path());
+            OptionalLong position = RaftLogTail.corruptionOffset(file.path());
             if (position.isPresent()) {
                 return Optional.of("the Raft log is corrupt: " + file.path() + " at byte " + position.getAsLong()
                         + ". Restore the data directory, or remove the member and add it again with an empty one");
@@ -209,7 +209,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         if (!last.isOpen()) {
             return last.lastIndex();
         }
-        OptionalLong entries = RaftLogTail.entries(last.path());
+        OptionalLong entries = RaftLogTail.entryCount(last.path());
         return entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last.firstIndex() + entries.getAsLong() - 1);
     }
 }

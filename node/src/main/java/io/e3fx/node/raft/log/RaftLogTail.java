@@ -21,7 +21,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  *
  * <p>Ratis preallocates segments with zeros, so a record is torn if its checksum and everything after it are zeros.
  * Because disks reorder writes, a record is also torn if it contains an all-zero sector and no valid record follows;
- * etcd looks for such sectors too. Any other invalid record is corruption, which {@link #corruption} locates.
+ * etcd looks for such sectors too. Any other invalid record is corruption, which {@link #corruptionOffset} locates.
  */
 final class RaftLogTail {
     /** The segment header, which Ratis syncs before it writes the first record. */
@@ -76,7 +76,7 @@ final class RaftLogTail {
     }
 
     /** Returns the offset of the first invalid record, or empty if the segment is intact. */
-    static OptionalLong corruption(Path path) throws IOException {
+    static OptionalLong corruptionOffset(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
             return content.corruptAt().isPresent() ? content.corruptAt() : content.unfinishedAt();
@@ -91,7 +91,7 @@ final class RaftLogTail {
     }
 
     /** Returns the number of complete entries in a segment, or empty if the segment is corrupt. */
-    static OptionalLong entries(Path path) throws IOException {
+    static OptionalLong entryCount(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
             return content.corruptAt().isPresent() ? OptionalLong.empty() : OptionalLong.of(content.records());

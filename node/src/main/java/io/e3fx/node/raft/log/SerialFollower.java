@@ -52,10 +52,10 @@ public final class SerialFollower extends ForwardingServer {
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final Duration syncTimeout;
-    private final Lock oneAtATime = new ReentrantLock();
+    private final Lock requestLock = new ReentrantLock();
 
     /** The appends awaiting a response; bounded by the leader's in-flight limit per connection. */
-    private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open = new ConcurrentHashMap<>();
+    private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> pendingReplies = new ConcurrentHashMap<>();
 
     /**
      * The latest append, which the next response waits for. An append that has already failed does not fail later ones.
@@ -86,7 +86,7 @@ public final class SerialFollower extends ForwardingServer {
     /** Grants a vote only after it is durable; see {@link TermFile}. */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        oneAtATime.lock();
+        requestLock.lock();
         try {
             RequestVoteReplyProto reply = super.requestVote(request);
             if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
@@ -94,7 +94,7 @@ public final class SerialFollower extends ForwardingServer {
             }
             return reply;
         } finally {
-            oneAtATime.unlock();
+            requestLock.unlock();
         }
     }
 
@@ -118,18 +118,18 @@ public final class SerialFollower extends ForwardingServer {
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        oneAtATime.lock();
+        requestLock.lock();
         try {
             return super.appendEntries(request);
         } finally {
-            oneAtATime.unlock();
+            requestLock.unlock();
         }
     }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto received)
             throws IOException {
-        oneAtATime.lock();
+        requestLock.lock();
         try {
             AppendEntriesRequestProto request = truncation.isDone() ? received : withoutCommit(received);
             if (request.getEntriesCount() == 0) {
@@ -143,12 +143,12 @@ public final class SerialFollower extends ForwardingServer {
                     appendTo(division, withCappedCommitIndex(request)).thenApply(SerialFollower::withNextIndex);
             CompletableFuture<AppendEntriesReplyProto> response = new CompletableFuture<>();
             Object key = new Object();
-            open.put(key, response);
-            var _ = response.whenComplete((_, _) -> open.remove(key));
+            pendingReplies.put(key, response);
+            var _ = response.whenComplete((_, _) -> pendingReplies.remove(key));
             var _ = own.thenCombine(newest.isDone() ? own : newest, (reply, _) -> reply)
                     .whenComplete((reply, failure) -> {
                         if (failure == null) {
-                            complete(response, reply, log, end());
+                            complete(response, reply, log, syncDeadlineNanos());
                         } else {
                             response.completeExceptionally(failure);
                         }
@@ -159,7 +159,7 @@ public final class SerialFollower extends ForwardingServer {
             }
             return response;
         } finally {
-            oneAtATime.unlock();
+            requestLock.unlock();
         }
     }
 
@@ -170,7 +170,7 @@ public final class SerialFollower extends ForwardingServer {
             return super.appendEntriesAsync(request);
         }
         RaftLog log = division.getRaftLog();
-        AppendEntriesRequestProto rest = ConfigurationEntries.withoutKnown(request, log);
+        AppendEntriesRequestProto rest = ConfigurationEntries.withoutExistingEntries(request, log);
         if (rest.getEntriesCount() == 0) {
             long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
             return super.appendEntriesAsync(rest).thenApply(reply -> acknowledging(reply, last));
@@ -178,10 +178,12 @@ public final class SerialFollower extends ForwardingServer {
         if (!ConfigurationEntries.replaces(rest, log)) {
             return super.appendEntriesAsync(rest);
         }
-        CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
+        CompletableFuture<AppendEntriesReplyProto> first =
+                super.appendEntriesAsync(ConfigurationEntries.withOnlyFirstEntry(rest));
         // A single entry is resent through firstOf, which does not commit it. The second request adds nothing to the
         // log in that case, so Ratis would commit the entry without waiting for the truncation.
-        AppendEntriesRequestProto again = rest.getEntriesCount() == 1 ? ConfigurationEntries.firstOf(rest) : rest;
+        AppendEntriesRequestProto again =
+                rest.getEntriesCount() == 1 ? ConfigurationEntries.withOnlyFirstEntry(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
 
@@ -234,20 +236,20 @@ public final class SerialFollower extends ForwardingServer {
      */
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        oneAtATime.lock();
+        requestLock.lock();
         try {
             learnCommitted(request);
             if (request.hasSnapshotChunk() && request.getSnapshotChunk().getRequestIndex() == 0) {
-                IncomingSnapshots.deleteBroken(incomingDirectory(request.getServerRequest()));
+                IncomingSnapshots.deleteIncomplete(incomingDirectory(request.getServerRequest()));
             }
             InstallSnapshotReplyProto reply = super.installSnapshot(withConfigurationAtEnd(request));
             if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
                 IOException replaced = new IOException("a snapshot replaced the log");
-                open.values().forEach(response -> response.completeExceptionally(replaced));
+                pendingReplies.values().forEach(response -> response.completeExceptionally(replaced));
             }
             return reply;
         } finally {
-            oneAtATime.unlock();
+            requestLock.unlock();
         }
     }
 
@@ -292,7 +294,7 @@ public final class SerialFollower extends ForwardingServer {
 
     /** Waits for the future; throws if {@code isWanted} becomes false or the timeout elapses. */
     private void await(CompletableFuture<?> future, BooleanSupplier isWanted, String problem) throws IOException {
-        long end = end();
+        long end = syncDeadlineNanos();
         while (!future.isDone()) {
             if (!isWanted.getAsBoolean() || System.nanoTime() - end >= 0) {
                 throw new IOException(problem);
@@ -327,7 +329,7 @@ public final class SerialFollower extends ForwardingServer {
         return getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 
-    private long end() {
+    private long syncDeadlineNanos() {
         return System.nanoTime() + syncTimeout.toNanos();
     }
 

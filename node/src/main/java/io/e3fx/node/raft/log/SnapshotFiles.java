@@ -46,7 +46,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      * means that the directory must be listed. It is null before the first read and while a leader's snapshot is being
      * installed.
      */
-    private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> known = new AtomicReference<>();
+    private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> cachedLatest = new AtomicReference<>();
 
     /**
      * Creates missing directories and deletes incomplete files from an earlier run.
@@ -61,7 +61,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         this.folder = folder.toAbsolutePath();
         this.unfinished = this.folder.resolveSibling(this.folder.getFileName() + UNFINISHED);
         Files.createDirectories(this.folder);
-        List<Path> aside = aside();
+        List<Path> aside = movedAsideDirectories();
         for (Path ours : aside) {
             restoreFrom(ours);
         }
@@ -77,7 +77,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      * Returns the {@code snap.tmpDATE} directories, oldest first. Ratis moves the local snapshots there while it
      * installs a leader's snapshot.
      */
-    private List<Path> aside() throws IOException {
+    private List<Path> movedAsideDirectories() throws IOException {
         Pattern name = Pattern.compile(Pattern.quote(folder.getFileName() + UNFINISHED) + "\\d{8}-\\d{6}_\\d{3}");
         try (Stream<Path> files = Files.list(folder.resolveSibling("."))) {
             return files.map(Path::normalize)
@@ -93,10 +93,11 @@ public final class SnapshotFiles implements StateMachineStorage {
      * snapshot in place.
      */
     private void restoreFrom(Path aside) throws IOException {
-        Optional<Found> ours = found(aside).stream().findFirst();
-        Optional<Found> inPlace = found(folder).stream().findFirst();
+        Optional<Found> ours = listSnapshots(aside).stream().findFirst();
+        Optional<Found> inPlace = listSnapshots(folder).stream().findFirst();
         if (ours.isPresent()
-                && (inPlace.isEmpty() || inPlace.get().at().compareTo(ours.get().at()) < 0)) {
+                && (inPlace.isEmpty()
+                        || inPlace.get().termIndex().compareTo(ours.get().termIndex()) < 0)) {
             Files.move(
                     ours.get().path(), folder.resolve(ours.get().path().getFileName()), StandardCopyOption.ATOMIC_MOVE);
         }
@@ -109,23 +110,23 @@ public final class SnapshotFiles implements StateMachineStorage {
      * @return the snapshot file
      */
     public synchronized Path write(Applied applied) throws IOException {
-        Optional<SingleFileSnapshotInfo> before = known.get();
+        Optional<SingleFileSnapshotInfo> before = cachedLatest.get();
         String name = String.format("%016x-%016x.snap", applied.raftTerm(), applied.raftIndex());
         Path temporary = unfinished.resolve(name);
         Path target = folder.resolve(name);
         AtomicFile.write(temporary, target, out -> AppliedCodec.write(applied, out));
-        for (Found old : found(folder).stream().skip(retained).toList()) {
+        for (Found old : listSnapshots(folder).stream().skip(retained).toList()) {
             Files.deleteIfExists(old.path());
         }
         if (before != null) {
-            known.compareAndSet(before, newest().map(Found::info));
+            cachedLatest.compareAndSet(before, newest().map(Found::info));
         }
         return target;
     }
 
     /** Syncs a snapshot from the leader. Must be called after it is fully received and before it is installed. */
     public void syncReceived() throws IOException {
-        known.set(null);
+        cachedLatest.set(null);
         IncomingSnapshots.sync(unfinished);
     }
 
@@ -137,7 +138,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      */
     public Optional<Applied> readNewest(Heap heap) throws IOException {
         Optional<Found> newest = newest();
-        known.set(newest.map(Found::info));
+        cachedLatest.set(newest.map(Found::info));
         if (newest.isEmpty()) {
             return Optional.empty();
         }
@@ -156,7 +157,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      */
     @Override
     public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
-        Optional<SingleFileSnapshotInfo> newest = known.get();
+        Optional<SingleFileSnapshotInfo> newest = cachedLatest.get();
         try {
             return (newest == null ? newest().map(Found::info) : newest).orElse(null);
         } catch (IOException e) {
@@ -166,11 +167,11 @@ public final class SnapshotFiles implements StateMachineStorage {
 
     /** Returns the last entry of the newest snapshot, or {@link TermIndex#INITIAL_VALUE} if there is none. */
     public TermIndex newestEntry() throws IOException {
-        return newest().map(Found::at).orElse(TermIndex.INITIAL_VALUE);
+        return newest().map(Found::termIndex).orElse(TermIndex.INITIAL_VALUE);
     }
 
     private Optional<Found> newest() throws IOException {
-        Optional<Found> newest = found(folder).stream().findFirst();
+        Optional<Found> newest = listSnapshots(folder).stream().findFirst();
         if (newest.isPresent()) {
             try {
                 AtomicFile.sync(newest.get().path());
@@ -209,18 +210,18 @@ public final class SnapshotFiles implements StateMachineStorage {
         // Nothing to do: write() deletes old snapshots, so that the apply thread does not have to.
     }
 
-    private static List<Found> found(Path folder) throws IOException {
+    private static List<Found> listSnapshots(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.flatMap(path -> Found.of(path).stream())
-                    .sorted((one, other) -> other.at().compareTo(one.at()))
+                    .sorted((one, other) -> other.termIndex().compareTo(one.termIndex()))
                     .toList();
         }
     }
 
-    private record Found(Path path, TermIndex at) {
+    private record Found(Path path, TermIndex termIndex) {
         static Optional<Found> of(Path path) {
             Matcher name = NAME.matcher(path.getFileName().toString());
             if (!name.matches()) {
@@ -232,7 +233,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         }
 
         SingleFileSnapshotInfo info() {
-            return new SingleFileSnapshotInfo(new FileInfo(path, null), at);
+            return new SingleFileSnapshotInfo(new FileInfo(path, null), termIndex);
         }
     }
 }

@@ -30,7 +30,7 @@ final class Handshakes {
     private final RaftSettings.Self self;
     private final ClusterId clusterId;
     private final Caller caller;
-    private final MembershipLimits.HandshakeIntervals pace;
+    private final MembershipLimits.HandshakeIntervals intervals;
     private final LongSupplier nanoTime;
     private final Map<MemberId, Contact> contacts = new ConcurrentHashMap<>();
     private final long startNanos;
@@ -48,12 +48,12 @@ final class Handshakes {
             RaftSettings.Self self,
             ClusterId clusterId,
             Caller caller,
-            MembershipLimits.HandshakeIntervals pace,
+            MembershipLimits.HandshakeIntervals intervals,
             LongSupplier nanoTime) {
         this.self = self;
         this.clusterId = clusterId;
         this.caller = caller;
-        this.pace = pace;
+        this.intervals = intervals;
         this.nanoTime = nanoTime;
         this.startNanos = nanoTime.getAsLong();
         this.fastUntilNanos = startNanos;
@@ -76,12 +76,12 @@ final class Handshakes {
 
     private Duration interval(Contact contact) {
         long now = nanoTime.getAsLong();
-        boolean isNew = now - startNanos < pace.fastPeriod().toNanos() && !contact.hasAccepted();
-        return isNew || now - fastUntilNanos < 0 ? pace.fast() : pace.usual();
+        boolean isNew = now - startNanos < intervals.fastPeriod().toNanos() && !contact.hasAccepted();
+        return isNew || now - fastUntilNanos < 0 ? intervals.fast() : intervals.usual();
     }
 
     private void call(MemberId other, Contact contact) {
-        Handshake handshake = new Handshake(clusterId, self.member(), self.data(), other);
+        Handshake handshake = new Handshake(clusterId, self.member(), self.dataId(), other);
         var _ = sendHandshake(other, handshake).whenComplete((view, failure) -> {
             boolean isExpectedMember = failure == null && view.member().equals(other);
             contact.onResponse(isExpectedMember ? view : null, nanoTime.getAsLong());
@@ -99,7 +99,7 @@ final class Handshakes {
 
     /** Temporarily shortens the handshake interval. */
     void speedUp() {
-        fastUntilNanos = nanoTime.getAsLong() + pace.fastPeriod().toNanos();
+        fastUntilNanos = nanoTime.getAsLong() + intervals.fastPeriod().toNanos();
     }
 
     /**
@@ -142,21 +142,21 @@ final class Handshakes {
      * Returns the newest data format supported by this member and all given members; empty until every member has
      * reported its newest format.
      */
-    Optional<DataFormat> newestOf(Collection<MemberId> members) {
+    Optional<DataFormat> newestCommonFormat(Collection<MemberId> members) {
         int minimum = DataFormat.NEWEST.number();
         for (MemberId member : members) {
             Optional<View> view = Optional.ofNullable(contacts.get(member)).flatMap(Contact::view);
             if (!member.equals(self.member()) && view.isEmpty()) {
                 return Optional.empty();
             }
-            minimum = Math.min(minimum, view.map(View::newest).orElse(minimum));
+            minimum = Math.min(minimum, view.map(View::newestFormat).orElse(minimum));
         }
         return Optional.of(DataFormat.of(minimum));
     }
 
     /** Returns a peer's data directory ID, if its last handshake succeeded. */
-    Optional<DataId> dataOf(MemberId other) {
-        return Optional.ofNullable(contacts.get(other)).flatMap(Contact::view).map(View::data);
+    Optional<DataId> dataIdOf(MemberId other) {
+        return Optional.ofNullable(contacts.get(other)).flatMap(Contact::view).map(View::dataId);
     }
 
     /** Whether a peer has responded to every handshake for at least {@code duration}. */
@@ -179,7 +179,7 @@ final class Handshakes {
         return isAcceptedBy(other)
                 && Optional.ofNullable(contacts.get(other))
                         .flatMap(Contact::view)
-                        .filter(view -> !view.votes().leads())
+                        .filter(view -> !view.votes().isReadyLeader())
                         .isPresent();
     }
 
@@ -223,10 +223,10 @@ final class Handshakes {
         }
 
         void onResponse(@Nullable View response, long now) {
-            note(response, now).complete(null);
+            recordResponse(response, now).complete(null);
         }
 
-        private synchronized CompletableFuture<Void> note(@Nullable View response, long now) {
+        private synchronized CompletableFuture<Void> recordResponse(@Nullable View response, long now) {
             isCalling = false;
             if (view == null && response != null) {
                 connectedSinceNanos = now;

@@ -32,24 +32,24 @@ public final class KnownMembers {
     private final InitialMembers initialMembers;
     private final Membership initial;
     private final Path file;
-    private final Consumer<Membership> changed;
+    private final Consumer<Membership> onChange;
 
-    private volatile ClusterInfo newest;
+    private volatile ClusterInfo clusterInfo;
     private volatile boolean isSaved = true;
 
     /**
      * Loads the file if it exists.
      *
      * @param initialMembers the membership to use if there is no file
-     * @param changed notified of each new membership, on the updating thread; must not block
+     * @param onChange notified of each new membership, on the updating thread; must not block
      */
-    public KnownMembers(InitialMembers initialMembers, Path file, Consumer<Membership> changed) throws IOException {
+    public KnownMembers(InitialMembers initialMembers, Path file, Consumer<Membership> onChange) throws IOException {
         this.initialMembers = initialMembers;
         this.initial = initialMembers.membership();
         this.file = file;
-        this.changed = changed;
-        this.newest = read(initialMembers, file);
-        changed.accept(newest.membership());
+        this.onChange = onChange;
+        this.clusterInfo = read(initialMembers, file);
+        onChange.accept(clusterInfo.membership());
     }
 
     private static ClusterInfo read(InitialMembers initialMembers, Path file) throws IOException {
@@ -65,11 +65,11 @@ public final class KnownMembers {
     }
 
     public Membership membership() {
-        return newest.membership();
+        return clusterInfo.membership();
     }
 
-    public ClusterInfo newest() {
-        return newest;
+    public ClusterInfo clusterInfo() {
+        return clusterInfo;
     }
 
     /**
@@ -80,8 +80,8 @@ public final class KnownMembers {
         Membership known = membership();
         return known.removed().contains(self.member())
                 || known.member(self.member())
-                        .flatMap(ClusterMember::data)
-                        .filter(self.data()::equals)
+                        .flatMap(ClusterMember::dataId)
+                        .filter(self.dataId()::equals)
                         .isPresent();
     }
 
@@ -89,59 +89,63 @@ public final class KnownMembers {
      * Adopts the membership of an applied state. Does nothing if a newer membership is known, which happens during log
      * replay.
      */
-    synchronized void learn(Applied applied) {
+    synchronized void update(Applied applied) {
         Membership membership = applied.state().membership();
-        if (applied.raftIndex() < newest.raftIndex()) {
+        if (applied.raftIndex() < clusterInfo.raftIndex()) {
             return;
         }
-        boolean isNew = !membership.equals(newest.membership());
-        newest =
-                new ClusterInfo(initialMembers, membership, applied.raftIndex(), newest.voters(), newest.seenDataIds());
+        boolean isNew = !membership.equals(clusterInfo.membership());
+        clusterInfo = new ClusterInfo(
+                initialMembers, membership, applied.raftIndex(), clusterInfo.voters(), clusterInfo.seenDataIds());
         if (isNew) {
             isSaved = false;
-            changed.accept(membership);
+            onChange.accept(membership);
         }
     }
 
     /** Records the current voters. */
-    synchronized void learn(Set<MemberId> voters) {
-        if (!voters.isEmpty() && !voters.equals(newest.voters())) {
-            newest = new ClusterInfo(
-                    initialMembers, newest.membership(), newest.raftIndex(), voters, newest.seenDataIds());
+    synchronized void update(Set<MemberId> voters) {
+        if (!voters.isEmpty() && !voters.equals(clusterInfo.voters())) {
+            clusterInfo = new ClusterInfo(
+                    initialMembers,
+                    clusterInfo.membership(),
+                    clusterInfo.raftIndex(),
+                    voters,
+                    clusterInfo.seenDataIds());
             isSaved = false;
         }
     }
 
     /** Returns a member's registered data directory ID, or else the ID from its first handshake. */
-    public Optional<DataId> dataOf(MemberId member) {
-        ClusterInfo known = newest;
+    public Optional<DataId> dataIdOf(MemberId member) {
+        ClusterInfo known = clusterInfo;
         return known.membership()
                 .member(member)
-                .flatMap(ClusterMember::data)
+                .flatMap(ClusterMember::dataId)
                 .or(() -> Optional.ofNullable(known.seenDataIds().get(member)));
     }
 
     /** Whether this is an initial member whose data directory ID has not been recorded yet. */
     boolean needsDataId(MemberId member) {
         return initial.member(member).isPresent()
-                && newest.membership().member(member).isPresent()
-                && dataOf(member).isEmpty();
+                && clusterInfo.membership().member(member).isPresent()
+                && dataIdOf(member).isEmpty();
     }
 
     /**
      * Records an initial member's data directory ID unless it is already known, and blocks until it is durable. At most
      * one ID is stored per initial member.
      */
-    synchronized void recordDataId(MemberId member, DataId data) throws IOException {
+    synchronized void recordDataId(MemberId member, DataId dataId) throws IOException {
         if (!needsDataId(member)) {
             return;
         }
-        Map<MemberId, DataId> seenDataIds = new HashMap<>(newest.seenDataIds());
-        seenDataIds.put(member, data);
-        ClusterInfo with =
-                new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), newest.voters(), seenDataIds);
+        Map<MemberId, DataId> seenDataIds = new HashMap<>(clusterInfo.seenDataIds());
+        seenDataIds.put(member, dataId);
+        ClusterInfo with = new ClusterInfo(
+                initialMembers, clusterInfo.membership(), clusterInfo.raftIndex(), clusterInfo.voters(), seenDataIds);
         write(with);
-        newest = with;
+        clusterInfo = with;
         isSaved = true;
     }
 
@@ -151,7 +155,7 @@ public final class KnownMembers {
             return;
         }
         try {
-            write(newest);
+            write(clusterInfo);
             isSaved = true;
         } catch (IOException e) {
             log.warn("cannot write {}: {}", file, e.toString());

@@ -5,23 +5,23 @@ import java.time.Duration;
 /**
  * Timing limits for membership management.
  *
- * @param tick the interval between membership checks
+ * @param tickInterval the interval between membership checks
  * @param handshakes the handshake intervals
  * @param voters the timeouts for voter changes
- * @param health how long all members must have been connected before a change: 5 s, as in etcd
- * @param bootstrap how long an initial member waits for all peers to record its data directory before a majority
+ * @param healthInterval how long all members must have been connected before a change: 5 s, as in etcd
+ * @param bootstrapTimeout how long an initial member waits for all peers to record its data directory before a majority
  *     suffices; a handshake takes milliseconds, and members started together are up within three seconds
- * @param leave how long a removed member keeps running to respond to the removal request: 1 s, as in etcd
- * @param shutdown how long shutdown waits for a running check, which may be writing a small file
+ * @param leaveDelay how long a removed member keeps running to respond to the removal request: 1 s, as in etcd
+ * @param shutdownTimeout how long shutdown waits for a running check, which may be writing a small file
  */
 public record MembershipLimits(
-        Duration tick,
+        Duration tickInterval,
         HandshakeIntervals handshakes,
         VoterTimeouts voters,
-        Duration health,
-        Duration bootstrap,
-        Duration leave,
-        Duration shutdown) {
+        Duration healthInterval,
+        Duration bootstrapTimeout,
+        Duration leaveDelay,
+        Duration shutdownTimeout) {
     public static final MembershipLimits DEFAULT = new MembershipLimits(
             Duration.ofMillis(100),
             HandshakeIntervals.DEFAULT,

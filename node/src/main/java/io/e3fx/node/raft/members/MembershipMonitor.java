@@ -71,7 +71,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      */
     private volatile Set<MemberId> formerMembers = Set.of();
 
-    private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> formatUpgrade = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
     private volatile boolean isStopping;
     private volatile boolean isAdmitted;
@@ -119,9 +119,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                     case INITIAL -> ElectionGate.Position.OPEN;
                     case JOINED -> ElectionGate.Position.CLOSED;
                 });
-        this.voteGate =
-                new BootstrapVoteGate(self.member(), handshakes::isAcceptedBy, limits.bootstrap(), System::nanoTime);
-        this.startupQuorum = FirstElection.isFirst(self.member(), parts.known().newest())
+        this.voteGate = new BootstrapVoteGate(
+                self.member(), handshakes::isAcceptedBy, limits.bootstrapTimeout(), System::nanoTime);
+        this.startupQuorum = FirstElection.isFirst(self.member(), parts.known().clusterInfo())
                 ? Optional.of(startupQuorum(settings.timing()))
                 : Optional.empty();
         this.requests = new MembershipRequests(
@@ -130,8 +130,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 new PeerConnections(),
                 new MembershipRequests.Rules(
                         settings.cluster().reconfiguration(),
-                        limits.health(),
-                        settings.timing().request()),
+                        limits.healthInterval(),
+                        settings.timing().requestTimeout()),
                 System::nanoTime);
     }
 
@@ -143,7 +143,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return new StartupQuorum(
                 self.member(),
                 handshakes::isFollower,
-                new StartupQuorum.Timeouts(timing.election(), limits.bootstrap()),
+                new StartupQuorum.Timeouts(timing.electionTimeout(), limits.bootstrapTimeout()),
                 System::nanoTime);
     }
 
@@ -155,15 +155,16 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (parts.control().assumeFollowerRole()) {
             gate.markClosed();
         }
-        var _ = thread.scheduleWithFixedDelay(this::tick, 0, limits.tick().toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(
+                this::tick, 0, limits.tickInterval().toMillis(), TimeUnit.MILLISECONDS);
         isStarted = true;
     }
 
     /** Stops the thread and saves the latest membership, which this member needs to find its peers after a restart. */
     @Override
     public void close() {
-        WriterShutdown.of(thread, limits.shutdown());
-        parts.known().learn(parts.consensus().applied());
+        WriterShutdown.shutdownAndAwait(thread, limits.shutdownTimeout());
+        parts.known().update(parts.consensus().applied());
         parts.known().save();
     }
 
@@ -181,7 +182,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return VoteRequests.Eligibility.DENIED;
         }
         boolean isComplete = startupQuorum
-                .map(all -> all.isDone(parts.known().newest().voters()))
+                .map(all -> all.isDone(parts.known().clusterInfo().voters()))
                 .orElse(true);
         if (!mayVote() || !isComplete) {
             // A deferred vote request blocks Ratis, so defer it only while this member is still a candidate.
@@ -199,8 +200,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return isAdmitted
                 || self.entry() == RaftSettings.Entry.JOINED
                 || parts.known()
-                        .dataOf(self.member())
-                        .filter(self.data()::equals)
+                        .dataIdOf(self.member())
+                        .filter(self.dataId()::equals)
                         .isPresent()
                 || voteGate.isDone(members());
     }
@@ -227,9 +228,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         reconciler.tick();
         Votes votes = reconciler.votes();
         KnownMembers known = parts.known();
-        known.learn(parts.consensus().applied());
+        known.update(parts.consensus().applied());
         if (votes.isSettled()) {
-            known.learn(votes.voters());
+            known.update(votes.voters());
         }
         known.save();
         Membership membership = known.membership();
@@ -243,7 +244,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             recordOwnDataId();
         }
         requests.tick();
-        if (votes.leads()) {
+        if (votes.isReadyLeader()) {
             raiseFormat();
         }
         checkVerdicts();
@@ -254,10 +255,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * format only when a command needs that format.
      */
     private void raiseFormat() {
-        if (raising.isDone()
+        if (formatUpgrade.isDone()
                 && parts.consensus().applied().state().format() == DataFormat.ONE
                 && supports(DataFormat.TWO)) {
-            raising = parts.consensus()
+            formatUpgrade = parts.consensus()
                     .propose(new Command.RaiseFormat(
                             DataFormat.TWO, parts.clock().instant()));
         }
@@ -277,7 +278,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .map(ClusterMember::id)
                 .toList();
         return handshakes
-                .newestOf(started)
+                .newestCommonFormat(started)
                 .filter(newest -> newest.compareTo(format) >= 0)
                 .isPresent();
     }
@@ -297,9 +298,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (!isLeaving
                 && views.stream()
                         .anyMatch(view -> view.verdict() == Verdict.REMOVED
-                                && view.votes().isWithout(self.member(), 0))) {
+                                && view.votes().confirmsRemoval(self.member(), 0))) {
             isLeaving = true;
-            leavesAtNanos = System.nanoTime() + limits.leave().toNanos();
+            leavesAtNanos = System.nanoTime() + limits.leaveDelay().toNanos();
         }
         if (isLeaving && System.nanoTime() - leavesAtNanos >= 0) {
             thread.shutdown();
@@ -317,9 +318,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * may request it as soon as its addition is acknowledged.
      */
     @Override
-    public ClusterInfo known() {
-        parts.known().learn(parts.consensus().applied());
-        return parts.known().newest();
+    public ClusterInfo clusterInfo() {
+        parts.known().update(parts.consensus().applied());
+        return parts.known().clusterInfo();
     }
 
     @Override
@@ -330,7 +331,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         return CompletableFuture.supplyAsync(
                 () -> {
-                    recordDataId(handshake.from(), handshake.data());
+                    recordDataId(handshake.from(), handshake.dataId());
                     return view(handshake);
                 },
                 thread);
@@ -341,7 +342,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (isStopping) {
             throw new IllegalStateException("this member is stopping");
         }
-        return new Term(self.member(), self.data(), parts.control().term());
+        return new Term(self.member(), self.dataId(), parts.control().term());
     }
 
     /**
@@ -360,9 +361,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    private void recordDataId(MemberId member, DataId data) {
+    private void recordDataId(MemberId member, DataId dataId) {
         try {
-            parts.known().recordDataId(member, data);
+            parts.known().recordDataId(member, dataId);
         } catch (IOException e) {
             log.warn("cannot record the data directory ID of member {}: {}", member, e.toString());
             throw new UncheckedIOException(e);
@@ -375,7 +376,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      */
     private void recordOwnDataId() {
         try {
-            parts.known().recordDataId(self.member(), self.data());
+            parts.known().recordDataId(self.member(), self.dataId());
         } catch (IOException e) {
             log.warn("cannot record this member's data directory ID: {}", e.toString());
         }
@@ -383,16 +384,16 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     private View view(Handshake handshake) {
         Votes votes = reconciler.votes();
-        ClusterInfo known = parts.known().newest();
+        ClusterInfo known = parts.known().clusterInfo();
         Verdict verdict = verdict(parts.known(), handshake);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
-        if (!votes.leads()) {
+        if (!votes.isReadyLeader()) {
             // Report the current applied index, not that of the last tick, because a learner's promotion depends on it.
             votes = votes.withRaftIndex(parts.consensus().applied().raftIndex());
         }
         return new View(
                 self.member(),
-                self.data(),
+                self.dataId(),
                 DataFormat.NEWEST.number(),
                 verdict,
                 // A removed member trusts the voter list only if a leader reports it. Respond as a follower if this
@@ -408,8 +409,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (membership.member(handshake.from()).isEmpty()) {
             return Verdict.UNKNOWN;
         }
-        Optional<DataId> data = known.dataOf(handshake.from());
-        return data.isEmpty() || data.get().equals(handshake.data()) ? Verdict.WELCOME : Verdict.OTHER_DATA;
+        Optional<DataId> dataId = known.dataIdOf(handshake.from());
+        return dataId.isEmpty() || dataId.get().equals(handshake.dataId()) ? Verdict.WELCOME : Verdict.OTHER_DATA;
     }
 
     @Override
@@ -438,7 +439,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * only if the last tick saw a single voter.
      */
     private boolean isOnlyVoter() {
-        return parts.known().newest().voters().size() == 1
+        return parts.known().clusterInfo().voters().size() == 1
                 && parts.control().isConfigurationFromLog()
                 && parts.control().configuration().all().equals(Set.of(self.member()));
     }
@@ -450,14 +451,15 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
 
         @Override
-        public Optional<DataId> dataOf(MemberId member) {
-            return handshakes.dataOf(member);
+        public Optional<DataId> dataIdOf(MemberId member) {
+            return handshakes.dataIdOf(member);
         }
 
         @Override
-        public CompletableFuture<?> admit(MemberId member, DataId data) {
+        public CompletableFuture<?> admit(MemberId member, DataId dataId) {
             return parts.consensus()
-                    .propose(new Command.AdmitMember(member, data, parts.clock().instant()));
+                    .propose(new Command.AdmitMember(
+                            member, dataId, parts.clock().instant()));
         }
 
         @Override

@@ -60,10 +60,10 @@ final class MembershipRequests implements MembershipChanges {
      * The settings for membership changes.
      *
      * @param reconfiguration whether changes that endanger the quorum are rejected
-     * @param health how long all members must have been connected: 5 s, as in etcd
-     * @param request the request timeout
+     * @param healthInterval how long all members must have been connected: 5 s, as in etcd
+     * @param requestTimeout the request timeout
      */
-    record Rules(RaftSettings.Reconfiguration reconfiguration, Duration health, Duration request) {}
+    record Rules(RaftSettings.Reconfiguration reconfiguration, Duration healthInterval, Duration requestTimeout) {}
 
     MembershipRequests(
             MemberId self, Consensus consensus, Connections connections, Rules rules, LongSupplier nanoTime) {
@@ -76,18 +76,21 @@ final class MembershipRequests implements MembershipChanges {
 
     @Override
     public CompletableFuture<Optional<Membership.Problem>> request(Command.MemberChange change) {
-        long deadline = nanoTime.getAsLong() + rules.request().toNanos();
+        long deadline = nanoTime.getAsLong() + rules.requestTimeout().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         // Probe the peers before a health check, so that a member that has just stopped does not count as connected.
         boolean isChecked =
                 change instanceof Command.PromoteMember || (isStrict && !(change instanceof Command.MoveMember));
         CompletableFuture<Void> requested = isChecked
-                ? connections.refresh().completeOnTimeout(null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
+                ? connections
+                        .refresh()
+                        .completeOnTimeout(null, rules.requestTimeout().toNanos(), TimeUnit.NANOSECONDS)
                 : CompletableFuture.completedFuture(null);
-        return requested.thenCompose(done -> checked(change, deadline));
+        return requested.thenCompose(done -> checkAndPropose(change, deadline));
     }
 
-    private CompletableFuture<Optional<Membership.Problem>> checked(Command.MemberChange change, long deadline) {
+    private CompletableFuture<Optional<Membership.Problem>> checkAndPropose(
+            Command.MemberChange change, long deadline) {
         Membership membership = consensus.applied().state().membership();
         if (change instanceof Command.PromoteMember) {
             Optional<Membership.Problem> problem = promotionProblem(membership, change.member());
@@ -102,7 +105,8 @@ final class MembershipRequests implements MembershipChanges {
                 return CompletableFuture.completedFuture(Optional.of(problem));
             }
             if (!connections.supports(DataFormat.THREE)) {
-                return checked(new Command.AddLearner(add.member(), add.peerUrls(), add.acceptedAt()), deadline);
+                return checkAndPropose(
+                        new Command.AddLearner(add.member(), add.peerUrls(), add.acceptedAt()), deadline);
             }
         }
         Optional<String> rejection = rejection(membership, change);
@@ -113,7 +117,7 @@ final class MembershipRequests implements MembershipChanges {
                 .propose(change)
                 .thenCompose(committed -> change instanceof Command.RemoveMember
                                 && committed.outcome().isEmpty()
-                        ? settled(change.member(), committed, deadline)
+                        ? awaitRemoval(change.member(), committed, deadline)
                         : CompletableFuture.completedFuture(committed.outcome()));
     }
 
@@ -165,7 +169,7 @@ final class MembershipRequests implements MembershipChanges {
     }
 
     private Optional<String> healthRejection(Membership membership) {
-        return connected(membership) == membership.voters().size()
+        return connectedVoterCount(membership) == membership.voters().size()
                 ? Optional.empty()
                 : Optional.of("etcdserver: unhealthy cluster");
     }
@@ -183,7 +187,7 @@ final class MembershipRequests implements MembershipChanges {
         if (!member.equals(self) && !isConnected(member)) {
             return Optional.empty(); // Removing an unreachable member cannot endanger the quorum.
         }
-        return connected(membership) - 1 >= quorum(membership.voters().size() - 1)
+        return connectedVoterCount(membership) - 1 >= quorum(membership.voters().size() - 1)
                 ? Optional.empty()
                 : Optional.of("etcdserver: unhealthy cluster");
     }
@@ -192,10 +196,10 @@ final class MembershipRequests implements MembershipChanges {
         return membership.voters().stream().filter(other -> !other.id().equals(member));
     }
 
-    private long connected(Membership membership) {
+    private long connectedVoterCount(Membership membership) {
         return membership.voters().stream()
                 .map(ClusterMember::id)
-                .filter(id -> id.equals(self) || connections.isConnectedFor(id, rules.health()))
+                .filter(id -> id.equals(self) || connections.isConnectedFor(id, rules.healthInterval()))
                 .count();
     }
 
@@ -203,7 +207,7 @@ final class MembershipRequests implements MembershipChanges {
         return members / 2 + 1;
     }
 
-    private CompletableFuture<Optional<Membership.Problem>> settled(
+    private CompletableFuture<Optional<Membership.Problem>> awaitRemoval(
             MemberId member, Consensus.Committed<Optional<Membership.Problem>> committed, long deadline) {
         CompletableFuture<Optional<Membership.Problem>> done = new CompletableFuture<>();
         connections.speedUp();
@@ -223,7 +227,7 @@ final class MembershipRequests implements MembershipChanges {
         }
         Collection<Votes> votes = connections.votes();
         removals.removeIf(removal -> {
-            if (votes.stream().anyMatch(seen -> seen.isWithout(removal.member(), removal.raftIndex()))) {
+            if (votes.stream().anyMatch(seen -> seen.confirmsRemoval(removal.member(), removal.raftIndex()))) {
                 removal.done().run();
                 return true;
             }

@@ -52,7 +52,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         RaftConfiguration configuration = division.get().getRaftConf();
         long committed = division.get().getRaftLog().getLastCommittedIndex();
         return new VoterConfiguration(
-                leads(),
+                isReadyLeader(),
                 info.getCurrentTerm(),
                 ids(configuration.getCurrentPeers()),
                 ids(configuration.getPreviousPeers()),
@@ -80,7 +80,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     }
 
     /** Whether this member is the leader and has applied all entries committed before its term. */
-    public boolean leads() {
+    public boolean isReadyLeader() {
         DivisionInfo info = division.get().getInfo();
         return info.isLeader() && info.isLeaderReady();
     }

@@ -7,14 +7,14 @@ import java.util.Set;
 /**
  * The voters, as Ratis knows them. Immutable.
  *
- * @param leads whether this member is the leader and has applied all entries committed before its term
+ * @param isReadyLeader whether this member is the leader and has applied all entries committed before its term
  * @param raftTerm the current term
  * @param current the voters after the latest change in the log
  * @param previous the voters before that change; empty if no change is in progress
  * @param isCommitted whether this configuration is known to be committed
  */
 public record VoterConfiguration(
-        boolean leads, long raftTerm, Set<MemberId> current, Set<MemberId> previous, boolean isCommitted) {
+        boolean isReadyLeader, long raftTerm, Set<MemberId> current, Set<MemberId> previous, boolean isCommitted) {
     public VoterConfiguration {
         current = Set.copyOf(current);
         previous = Set.copyOf(previous);

@@ -81,10 +81,10 @@ final class VoterReconciler {
         Applied applied();
 
         /** Returns a member's data directory ID if the member is reachable. */
-        Optional<DataId> dataOf(MemberId member);
+        Optional<DataId> dataIdOf(MemberId member);
 
         /** Registers a member's data directory. If it is already registered, the log entry is a no-op. */
-        CompletableFuture<?> admit(MemberId member, DataId data);
+        CompletableFuture<?> admit(MemberId member, DataId dataId);
 
         /** Transfers leadership to one of the given voters. */
         CompletableFuture<Void> transferLeadership(Set<MemberId> candidates);
@@ -118,8 +118,8 @@ final class VoterReconciler {
         if (step != null && step.isOver(nanoTime.getAsLong(), before, timeouts)) {
             step = null;
         }
-        if (before.leads()) {
-            lead(before, membership);
+        if (before.isReadyLeader()) {
+            reconcileAsLeader(before, membership);
         } else {
             isStalled = false;
         }
@@ -128,7 +128,7 @@ final class VoterReconciler {
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(
-                now.leads() && before.leads() && now.raftTerm() == before.raftTerm(),
+                now.isReadyLeader() && before.isReadyLeader() && now.raftTerm() == before.raftTerm(),
                 now.raftTerm(),
                 applied.raftIndex(),
                 now.all(),
@@ -136,7 +136,7 @@ final class VoterReconciler {
                 newcomer);
     }
 
-    private void lead(VoterConfiguration configuration, Membership membership) {
+    private void reconcileAsLeader(VoterConfiguration configuration, Membership membership) {
         Set<MemberId> leaving = new HashSet<>(configuration.all());
         leaving.removeAll(membership.byId().keySet());
         if (step != null) {
@@ -174,7 +174,7 @@ final class VoterReconciler {
     private boolean hasStalledReplication(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());
         expected.addAll(ratis.listeners());
-        expected.removeIf(voter -> voter.equals(self) || cluster.dataOf(voter).isEmpty());
+        expected.removeIf(voter -> voter.equals(self) || cluster.dataIdOf(voter).isEmpty());
         boolean isMissing = configuration.isSettled() && !ratis.followers().containsAll(expected);
         if (isMissing && !isStalled) {
             stalledSinceNanos = nanoTime.getAsLong();
@@ -196,9 +196,9 @@ final class VoterReconciler {
             begin("stepping down", current.newcomer, ratis.stepDown());
         } else if (now - current.nudgedNanos > timeouts.nudge().toNanos()) {
             current.nudgedNanos = now;
-            Optional<DataId> data = membership.member(newcomer).flatMap(ClusterMember::data);
-            if (data.isPresent()) {
-                var _ = cluster.admit(newcomer, data.get());
+            Optional<DataId> dataId = membership.member(newcomer).flatMap(ClusterMember::dataId);
+            if (dataId.isPresent()) {
+                var _ = cluster.admit(newcomer, dataId.get());
             }
         }
     }
@@ -220,17 +220,17 @@ final class VoterReconciler {
                 .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
                 .toList();
         for (ClusterMember member : inTurn) {
-            Optional<DataId> data = cluster.dataOf(member.id());
+            Optional<DataId> dataId = cluster.dataIdOf(member.id());
             if (configuration.current().contains(member.id())
                     || ratis.listeners().contains(member.id())
-                    || data.isEmpty()) {
+                    || dataId.isEmpty()) {
                 continue;
             }
-            if (member.data().isEmpty()) {
-                begin("admitting " + member.id(), Optional.empty(), cluster.admit(member.id(), data.get()));
+            if (member.dataId().isEmpty()) {
+                begin("admitting " + member.id(), Optional.empty(), cluster.admit(member.id(), dataId.get()));
                 return;
             }
-            if (member.data().equals(data)) {
+            if (member.dataId().equals(dataId)) {
                 add(configuration.current(), member);
                 return;
             }
@@ -286,7 +286,7 @@ final class VoterReconciler {
                 doneNanos = now;
             }
             return !future.isCompletedExceptionally()
-                    || !configuration.leads()
+                    || !configuration.isReadyLeader()
                     || now - doneNanos > timeouts.pause().toNanos();
         }
     }

@@ -9,7 +9,7 @@ final class WriterShutdown {
     private WriterShutdown() {}
 
     /** Rejects new tasks and waits for the pending ones; interrupts the thread after the timeout. */
-    static void of(ExecutorService thread, Duration timeout) {
+    static void shutdownAndAwait(ExecutorService thread, Duration timeout) {
         thread.shutdown();
         try {
             if (thread.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS)) {

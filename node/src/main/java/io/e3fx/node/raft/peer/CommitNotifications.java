@@ -7,18 +7,18 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * index soon enough, which halves the number of messages. Not thread-safe.
  */
 final class CommitNotifications {
-    private long sent = RaftLog.INVALID_LOG_INDEX;
-    private long due = RaftLog.INVALID_LOG_INDEX;
-    private long seen = RaftLog.INVALID_LOG_INDEX;
+    private long sentIndex = RaftLog.INVALID_LOG_INDEX;
+    private long dueIndex = RaftLog.INVALID_LOG_INDEX;
+    private long sampledIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** Records that this commit index was sent to the follower. */
     void markSent(long committed) {
-        sent = Math.max(sent, committed);
+        sentIndex = Math.max(sentIndex, committed);
     }
 
     /** Requests that this commit index be sent immediately, because a request on the follower is waiting for it. */
     void makeDue(long committed) {
-        due = Math.max(due, committed);
+        dueIndex = Math.max(dueIndex, committed);
     }
 
     /**
@@ -28,18 +28,18 @@ final class CommitNotifications {
      * @return whether the commit index has advanced, in which case this method must be called again later
      */
     boolean sample(long committed) {
-        boolean hasMoved = seen < committed;
-        makeDue(seen);
-        seen = committed;
+        boolean hasMoved = sampledIndex < committed;
+        makeDue(sampledIndex);
+        sampledIndex = committed;
         return hasMoved;
     }
 
     /**
      * Whether the commit index must be sent in a separate message.
      *
-     * @param known the commit index that the follower has reported
+     * @param followerCommitIndex the commit index that the follower has reported
      */
-    boolean isDue(long known) {
-        return Math.max(sent, known) < due;
+    boolean isDue(long followerCommitIndex) {
+        return Math.max(sentIndex, followerCommitIndex) < dueIndex;
     }
 }

@@ -32,10 +32,10 @@ public final class FirstElection {
      * Whether this member campaigns first, which is the case if it has the lowest ID among the initial members that are
      * still voters.
      */
-    public static boolean isFirst(MemberId self, ClusterInfo known) {
-        return known.initialMembers().membership().members().stream()
+    public static boolean isFirst(MemberId self, ClusterInfo clusterInfo) {
+        return clusterInfo.initialMembers().membership().members().stream()
                 .map(member -> member.id())
-                .filter(known.voters()::contains)
+                .filter(clusterInfo.voters()::contains)
                 .min(Comparator.naturalOrder())
                 .filter(self::equals)
                 .isPresent();

@@ -50,7 +50,7 @@ final class LogSender extends LogAppenderBase {
 
     // The following fields are guarded by this. While holding this lock, never call code that may take another lock.
     private final Deque<Sent> inFlight = new ArrayDeque<>();
-    private long lastCall;
+    private long lastCallId;
 
     /**
      * The replication round, incremented whenever replication restarts from another index. A response from an earlier
@@ -78,14 +78,14 @@ final class LogSender extends LogAppenderBase {
      *
      * @param member the follower
      * @param link a connection used only for replication
-     * @param closed notified when the sender stops
+     * @param onClose notified when the sender stops
      */
     record Parts(
             MemberId member,
             PeerLink link,
             LogSenders.Pace pace,
             Measurements measurements,
-            Consumer<LogSender> closed) {}
+            Consumer<LogSender> onClose) {}
 
     /** An in-flight request. */
     private static final class Sent {
@@ -135,7 +135,7 @@ final class LogSender extends LogAppenderBase {
         while (isRunning()) {
             SnapshotInfo snapshot = parts.link().isReachable() ? shouldInstallSnapshot() : null;
             isWakingSoon = false;
-            if (hasCommitted()) {
+            if (hasCommitAdvanced()) {
                 isWakingSoon = true;
             }
             if (snapshot == null) {
@@ -153,7 +153,7 @@ final class LogSender extends LogAppenderBase {
         LockSupport.unpark(thread);
     }
 
-    private synchronized boolean hasCommitted() {
+    private synchronized boolean hasCommitAdvanced() {
         return commits.sample(getRaftLog().getLastCommittedIndex());
     }
 
@@ -256,7 +256,7 @@ final class LogSender extends LogAppenderBase {
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
         }
-        AppendEntriesRequestProto request = newAppendEntriesRequest(++lastCall, !hasEntries);
+        AppendEntriesRequestProto request = newAppendEntriesRequest(++lastCallId, !hasEntries);
         return request == null ? null : track(request);
     }
 
@@ -307,7 +307,7 @@ final class LogSender extends LogAppenderBase {
         }
         switch (reply.getResult()) {
             case SUCCESS -> succeeded(sent, reply);
-            case INCONSISTENCY -> differs(sent, reply);
+            case INCONSISTENCY -> onInconsistency(sent, reply);
             case NOT_LEADER, UNRECOGNIZED -> {
                 sendAgain(sent);
                 if (onFollowerTerm(reply.getTerm())) {
@@ -332,7 +332,7 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    private synchronized void differs(Sent sent, AppendEntriesReplyProto reply) {
+    private synchronized void onInconsistency(Sent sent, AppendEntriesReplyProto reply) {
         if (sent.round == round) {
             resumeFrom(getNextIndexForInconsistency(sent.firstIndex, reply.getNextIndex()));
         }
@@ -410,13 +410,13 @@ final class LogSender extends LogAppenderBase {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
-        parts.closed().accept(this);
+        parts.onClose().accept(this);
         return stopped;
     }
 
     @Override
     public synchronized long getCallId() {
-        return lastCall;
+        return lastCallId;
     }
 
     @Override

@@ -111,7 +111,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         Term term();
 
         /** Returns the cluster info for a joining member. */
-        ClusterInfo known();
+        ClusterInfo clusterInfo();
     }
 
     @Override
@@ -148,12 +148,13 @@ public final class PeerCallHandler implements PeerServer.Service {
                 yield leader.readIndex(follower).thenApply(PeerCallHandler::number);
             }
             case PeerCalls.RENEW_LEASE ->
-                leader.leases().renew(numberAfterClusterId(content)).thenApply(PeerCallHandler::time);
+                leader.leases().renew(numberAfterClusterId(content)).thenApply(PeerCallHandler::encodeTtl);
             case PeerCalls.LEASE_TIME_LEFT ->
-                leader.leases().remaining(numberAfterClusterId(content)).thenApply(PeerCallHandler::time);
+                leader.leases().remainingTtl(numberAfterClusterId(content)).thenApply(PeerCallHandler::encodeTtl);
             case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(maxBatchBytes));
             case PeerCalls.HASH -> hash(content);
-            case PeerCalls.CLUSTER_INFO -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
+            case PeerCalls.CLUSTER_INFO ->
+                CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.clusterInfo()));
             default -> throw rejected("unknown call type in this protocol version: " + kind);
         };
         return response.exceptionallyCompose(failure -> CompletableFuture.failedFuture(toPeerError(failure)));
@@ -256,8 +257,8 @@ public final class PeerCallHandler implements PeerServer.Service {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 
-    private static byte[] time(Optional<Duration> time) {
-        return time.map(left -> number(left.toMillis())).orElse(new byte[0]);
+    private static byte[] encodeTtl(Optional<Duration> ttl) {
+        return ttl.map(left -> number(left.toMillis())).orElse(new byte[0]);
     }
 
     private static PeerException rejected(String reason) {

@@ -36,19 +36,19 @@ public final class PeerLinks implements AutoCloseable {
 
     private final ClusterId clusterId;
     private final PeerNetwork network;
-    private final Duration attempt;
+    private final Duration attemptTimeout;
     private final Map<MemberId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<MemberId, Integer> timeoutCounts = new ConcurrentHashMap<>();
 
     /**
      * Creates the links, which connect on first use.
      *
-     * @param attempt the timeout for handshakes, lease requests and entry size queries
+     * @param attemptTimeout the timeout for handshakes, lease requests and entry size queries
      */
-    public PeerLinks(ClusterId clusterId, PeerNetwork network, Duration attempt) {
+    public PeerLinks(ClusterId clusterId, PeerNetwork network, Duration attemptTimeout) {
         this.clusterId = clusterId;
         this.network = network;
-        this.attempt = attempt;
+        this.attemptTimeout = attemptTimeout;
     }
 
     /** Calls a member; see {@link PeerLink#call}. */
@@ -81,7 +81,7 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     public CompletableFuture<View> sendHandshake(MemberId to, Handshake handshake) {
-        return call(to, PeerCalls.HANDSHAKE, handshake.toBytes(), attempt)
+        return call(to, PeerCalls.HANDSHAKE, handshake.toBytes(), attemptTimeout)
                 .whenComplete((_, failure) -> onHandshakeResult(to, failure))
                 .thenApply(View::of);
     }
@@ -91,7 +91,7 @@ public final class PeerLinks implements AutoCloseable {
      * release, which accepts no large entries. The result is false for an unreachable member, whose limit is unknown.
      */
     public CompletableFuture<Boolean> rejectsEntry(MemberId member, int entryBytes) {
-        return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attempt)
+        return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attemptTimeout)
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong() < entryBytes)
                 .exceptionally(failure -> failure.getCause() instanceof PeerException error
                         && error.reason() == PeerException.Reason.REJECTED);
@@ -132,14 +132,14 @@ public final class PeerLinks implements AutoCloseable {
             }
 
             @Override
-            public CompletableFuture<Optional<Duration>> remaining(long lease) {
+            public CompletableFuture<Optional<Duration>> remainingTtl(long lease) {
                 return lease(leader, PeerCalls.LEASE_TIME_LEFT, lease);
             }
         };
     }
 
     private CompletableFuture<Optional<Duration>> lease(MemberId leader, int kind, long lease) {
-        return call(leader, kind, withClusterId(lease), attempt)
+        return call(leader, kind, withClusterId(lease), attemptTimeout)
                 .thenApply(bytes -> bytes.length == 0
                         ? Optional.empty()
                         : Optional.of(Duration.ofMillis(ByteBuffer.wrap(bytes).getLong())));

@@ -23,15 +23,15 @@ public final class PeerMessages {
      * A handshake request.
      *
      * @param from the caller
-     * @param data the ID of the caller's data directory, which holds its votes
+     * @param dataId the ID of the caller's data directory, which holds its votes
      * @param to the intended recipient
      */
-    public record Handshake(ClusterId cluster, MemberId from, DataId data, MemberId to) {
+    public record Handshake(ClusterId cluster, MemberId from, DataId dataId, MemberId to) {
         public byte[] toBytes() {
             return ByteBuffer.allocate(4 * Long.BYTES)
                     .putLong(cluster.value())
                     .putLong(from.value())
-                    .putLong(data.value())
+                    .putLong(dataId.value())
                     .putLong(to.value())
                     .array();
         }
@@ -49,7 +49,7 @@ public final class PeerMessages {
                         new MemberId(in.getLong()),
                         new DataId(in.getLong()),
                         new MemberId(in.getLong()));
-                end(in);
+                requireEnd(in);
                 return handshake;
             } catch (BufferUnderflowException e) {
                 throw new CorruptDataException("truncated handshake", e);
@@ -60,14 +60,14 @@ public final class PeerMessages {
     /**
      * A member's current term.
      *
-     * @param data the ID of the member's data directory
+     * @param dataId the ID of the member's data directory
      * @param term an upper bound on the terms in which the member has voted or accepted entries
      */
-    public record Term(MemberId member, DataId data, long term) {
+    public record Term(MemberId member, DataId dataId, long term) {
         byte[] toBytes() {
             return ByteBuffer.allocate(3 * Long.BYTES)
                     .putLong(member.value())
-                    .putLong(data.value())
+                    .putLong(dataId.value())
                     .putLong(term)
                     .array();
         }
@@ -81,7 +81,7 @@ public final class PeerMessages {
             try {
                 ByteBuffer in = ByteBuffer.wrap(bytes);
                 Term term = new Term(new MemberId(in.getLong()), new DataId(in.getLong()), in.getLong());
-                end(in);
+                requireEnd(in);
                 return term;
             } catch (BufferUnderflowException e) {
                 throw new CorruptDataException("truncated term", e);
@@ -118,17 +118,17 @@ public final class PeerMessages {
      * A handshake response.
      *
      * @param member the responder
-     * @param data the responder's data directory ID
-     * @param newest the responder's newest data format, as a number because the caller may not support it
+     * @param dataId the responder's data directory ID
+     * @param newestFormat the responder's newest data format, as a number because the caller may not support it
      * @param votes the responder's view of the voters
      */
-    public record View(MemberId member, DataId data, int newest, Verdict verdict, Votes votes) {
+    public record View(MemberId member, DataId dataId, int newestFormat, Verdict verdict, Votes votes) {
         byte[] toBytes() {
             Set<MemberId> voters = votes.voters();
             ByteBuffer out = ByteBuffer.allocate(3 + 6 * Long.BYTES + voters.size() * Long.BYTES)
                     .putLong(member.value())
-                    .putLong(data.value())
-                    .put((byte) newest)
+                    .putLong(dataId.value())
+                    .put((byte) newestFormat)
                     .put(verdict.code)
                     .put(flags())
                     .putLong(votes.raftIndex())
@@ -140,7 +140,7 @@ public final class PeerMessages {
         }
 
         private byte flags() {
-            return (byte) ((votes.leads() ? LEADS : 0)
+            return (byte) ((votes.isReadyLeader() ? LEADS : 0)
                     | (votes.isSettled() ? SETTLED : 0)
                     | (votes.newcomer().isPresent() ? HAS_NEWCOMER : 0));
         }
@@ -154,8 +154,8 @@ public final class PeerMessages {
             try {
                 ByteBuffer in = ByteBuffer.wrap(bytes);
                 MemberId member = new MemberId(in.getLong());
-                DataId data = new DataId(in.getLong());
-                int newest = Byte.toUnsignedInt(in.get());
+                DataId dataId = new DataId(in.getLong());
+                int newestFormat = Byte.toUnsignedInt(in.get());
                 Verdict verdict = Verdict.of(in.get());
                 int flags = in.get();
                 long raftIndex = in.getLong();
@@ -166,7 +166,7 @@ public final class PeerMessages {
                 for (long i = 0; i < count; i++) {
                     voters.add(new MemberId(in.getLong()));
                 }
-                end(in);
+                requireEnd(in);
                 Votes votes = new Votes(
                         (flags & LEADS) != 0,
                         raftTerm,
@@ -174,7 +174,7 @@ public final class PeerMessages {
                         voters,
                         (flags & SETTLED) != 0,
                         (flags & HAS_NEWCOMER) == 0 ? Optional.empty() : Optional.of(newcomer));
-                return new View(member, data, newest, verdict, votes);
+                return new View(member, dataId, newestFormat, verdict, votes);
             } catch (BufferUnderflowException e) {
                 throw new CorruptDataException("truncated view", e);
             }
@@ -184,14 +184,14 @@ public final class PeerMessages {
     /**
      * One member's view of the voters.
      *
-     * @param leads whether the member is the leader and has applied all entries of earlier terms
+     * @param isReadyLeader whether the member is the leader and has applied all entries of earlier terms
      * @param raftIndex the member's applied index at the time
      * @param voters includes both old and new voters during a change
      * @param isSettled whether the configuration is committed and no change is in progress
      * @param newcomer the member that is catching up to become a voter; known only to the leader
      */
     public record Votes(
-            boolean leads,
+            boolean isReadyLeader,
             long raftTerm,
             long raftIndex,
             Set<MemberId> voters,
@@ -207,15 +207,15 @@ public final class PeerMessages {
         }
 
         public Votes withRaftIndex(long appliedRaftIndex) {
-            return new Votes(leads, raftTerm, appliedRaftIndex, voters, isSettled, newcomer);
+            return new Votes(isReadyLeader, raftTerm, appliedRaftIndex, voters, isSettled, newcomer);
         }
 
         /**
          * Whether this view is from a leader that has applied {@code removalIndex} and has finished removing {@code
          * member} from the voters.
          */
-        public boolean isWithout(MemberId member, long removalIndex) {
-            return leads
+        public boolean confirmsRemoval(MemberId member, long removalIndex) {
+            return isReadyLeader
                     && raftIndex >= removalIndex
                     && isSettled
                     && !voters.contains(member)
@@ -223,7 +223,7 @@ public final class PeerMessages {
         }
     }
 
-    private static void end(ByteBuffer in) {
+    private static void requireEnd(ByteBuffer in) {
         if (in.hasRemaining()) {
             throw new CorruptDataException("unexpected trailing data");
         }

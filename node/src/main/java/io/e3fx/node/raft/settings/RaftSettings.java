@@ -40,10 +40,10 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
      * This member's identity.
      *
      * @param origin the member ID and incarnation
-     * @param data the data directory ID
+     * @param dataId the data directory ID
      * @param entry how the member entered the cluster
      */
-    public record Self(Origin origin, DataId data, Entry entry) {
+    public record Self(Origin origin, DataId dataId, Entry entry) {
         public MemberId member() {
             return origin.member();
         }
@@ -86,31 +86,31 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     /**
      * The Raft timeouts.
      *
-     * @param heartbeat the leader's heartbeat interval
-     * @param election the minimum election timeout; the actual timeout is random, up to twice this value
+     * @param heartbeatInterval the leader's heartbeat interval
+     * @param electionTimeout the minimum election timeout; the actual timeout is random, up to twice this value
      */
-    public record Timing(Duration heartbeat, Duration election) {
+    public record Timing(Duration heartbeatInterval, Duration electionTimeout) {
         /** Returns the maximum election timeout. */
-        public Duration longestElection() {
-            return Durations.times(election, 2);
+        public Duration maxElectionTimeout() {
+            return Durations.times(electionTimeout, 2);
         }
 
         /** Returns Ratis's request timeout, which is also used for leadership transfers and stepping down. */
-        public Duration append() {
-            return longestElection();
+        public Duration appendTimeout() {
+            return maxElectionTimeout();
         }
 
         /**
          * Returns how long a linearizable read waits for a peer before it falls back to committing a no-op entry. A
          * peer that takes longer is probably down, so waiting for it would be no faster than the fallback.
          */
-        public Duration readIndex() {
-            return Duration.ofMillis(election.toMillis() / 2);
+        public Duration readIndexTimeout() {
+            return Duration.ofMillis(electionTimeout.toMillis() / 2);
         }
 
         /** Returns the request timeout: 5 s plus two election timeouts, as in etcd. */
-        public Duration request() {
-            return Duration.ofSeconds(5).plus(longestElection());
+        public Duration requestTimeout() {
+            return Duration.ofSeconds(5).plus(maxElectionTimeout());
         }
     }
 }

@@ -69,7 +69,7 @@ final class AdminFaultsWireTest extends WireTest {
                     .contains("/a/k");
             // Wait until the faults hold back all three responses. The write becomes visible before its response is
             // held back.
-            await(() -> node.faults().clients().holds() == 3);
+            await(() -> node.faults().clients().holdCount() == 3);
             request("DELETE", FAULTS + "?only=peers");
             assertThat(List.of(writer.isSilent(), watcher.isSilent(), reader.isSilent()))
                     .containsOnly(true);

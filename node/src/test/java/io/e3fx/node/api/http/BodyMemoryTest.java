@@ -27,7 +27,8 @@ final class BodyMemoryTest {
     @BeforeEach
     void start() throws IOException {
         ApiLimits usual = ApiLimits.DEFAULT;
-        node = InMemoryNode.start(new ApiLimits(CAPACITY, usual.head(), usual.idle(), usual.rpc()), V2Limits.DEFAULT);
+        node = InMemoryNode.start(
+                new ApiLimits(CAPACITY, usual.head(), usual.idleTimeout(), usual.rpc()), V2Limits.DEFAULT);
         first = new RawClient(node.port());
         second = new RawClient(node.port());
     }
@@ -82,7 +83,7 @@ final class BodyMemoryTest {
 
     @Test
     void releasesMemoryOfRejectedBody() throws IOException {
-        String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().bytes());
+        String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().maxBytes());
         assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).response().status())
                 .isEqualTo(500);
         assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).response().status())

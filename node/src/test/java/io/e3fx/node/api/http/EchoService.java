@@ -132,7 +132,7 @@ public final class EchoService {
         }
 
         @Override
-        public void receivedAll() {
+        public void onHalfClose() {
             isHalfClosed = true;
         }
 

@@ -132,7 +132,7 @@ final class AuthWireTest extends WireTest {
     @Test
     void enforcesBodySizeLimit() throws IOException {
         String start = "{\"user\":\"a\",\"password\":\"p\",\"x\":\"";
-        int capacity = V2Limits.DEFAULT.json().bytes() - start.length() - 2;
+        int capacity = V2Limits.DEFAULT.json().maxBytes() - start.length() - 2;
         String longest = start + "x".repeat(capacity) + "\"}";
 
         assertThat(put("/v2/auth/users/a", longest).status()).isEqualTo(201);

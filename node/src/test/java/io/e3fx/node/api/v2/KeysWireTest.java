@@ -139,7 +139,7 @@ final class KeysWireTest extends WireTest {
 
     @Test
     void limitsFormToTenMebibytesWithError210() throws IOException {
-        int limit = V2Limits.DEFAULT.form().bytes();
+        int limit = V2Limits.DEFAULT.form().maxBytes();
         assertThat(put("/v2/keys/a?noValueOnSuccess=1", form(limit)).status()).isEqualTo(201);
         Response response = put("/v2/keys/a", form(limit + 1));
         assertThat(response.status()).isEqualTo(400);

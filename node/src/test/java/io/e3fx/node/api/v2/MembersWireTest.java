@@ -102,7 +102,7 @@ final class MembersWireTest extends WireTest {
 
     @Test
     void limitsBodyToOneMebibyte() throws IOException {
-        int limit = V2Limits.DEFAULT.json().bytes();
+        int limit = V2Limits.DEFAULT.json().maxBytes();
         assertThat(send("POST", "/v2/members", JSON, padded(limit)).status()).isEqualTo(201);
         assertMessage(
                 413,

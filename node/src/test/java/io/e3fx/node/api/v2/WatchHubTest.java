@@ -237,10 +237,10 @@ final class WatchHubTest {
     void manyEventsInOneLogEntryDoNotCancelWatcher() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
-        setAtOnce(LIMITS.burstEvents());
+        setAtOnce(LIMITS.maxBurstEvents());
 
         assertThat(hub.watchers()).isOne();
-        assertThat(received(watcher)).hasSize(LIMITS.burstEvents());
+        assertThat(received(watcher)).hasSize(LIMITS.maxBurstEvents());
         assertThat(watcher.next()).isEqualTo(new Next.Nothing());
     }
 
@@ -248,15 +248,15 @@ final class WatchHubTest {
     void cancelsWatcherWhenOneLogEntryExceedsBurstLimit() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
-        setAtOnce(LIMITS.burstEvents() + 1);
+        setAtOnce(LIMITS.maxBurstEvents() + 1);
 
-        assertThat(received(watcher)).hasSize(LIMITS.burstEvents());
+        assertThat(received(watcher)).hasSize(LIMITS.maxBurstEvents());
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
     }
 
     @Test
     void enforcesWatcherLimit() {
-        for (int i = 0; i < LIMITS.watchers(); i++) {
+        for (int i = 0; i < LIMITS.maxWatchers(); i++) {
             waiting("/a" + i, WatchScope.Depth.NODE, 0, Span.ONCE);
         }
 
@@ -434,6 +434,6 @@ final class WatchHubTest {
     }
 
     private static String describe(V2Event event) {
-        return event.action().word() + " " + event.node().key() + " " + event.etcdIndex();
+        return event.action().text() + " " + event.node().key() + " " + event.etcdIndex();
     }
 }

@@ -26,7 +26,7 @@ class CallersTest {
     private final Callers callers = new Callers(tokens, () -> now, AuthSettings.DEFAULT);
     private AuthStore auth = AuthStore.EMPTY;
 
-    private record FakeCall(Optional<String> token, Optional<String> certifiedUser) implements Call {
+    private record FakeCall(Optional<String> token, Optional<String> certificateUser) implements Call {
         @Override
         public Optional<String> metadata(String name) {
             return name.equals("token") ? token : Optional.empty();
@@ -118,6 +118,6 @@ class CallersTest {
     }
 
     private boolean isAhead(String text) {
-        return callers.isAhead(new FakeCall(Optional.of(text), Optional.empty()), auth);
+        return callers.isTokenAhead(new FakeCall(Optional.of(text), Optional.empty()), auth);
     }
 }

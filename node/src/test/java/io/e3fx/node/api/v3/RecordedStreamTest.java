@@ -18,7 +18,7 @@ class RecordedStreamTest {
     @Test
     void listsWatchesUntilTheyAreCancelledOrTheirStreamCloses() {
         var watch = new WatchService(store.methods.context, store.methods.feed, Duration.ofDays(1)).watch();
-        var stream = RecordedStream.on(watch, clients).opener().open(new WatchDriver(store));
+        var stream = RecordedStream.wrap(watch, clients).opener().open(new WatchDriver(store));
         for (WatchRequest request : List.of(
                 WatchDriver.creation(WatchDriver.key("cancelled")),
                 WatchDriver.creation(WatchDriver.range("rejected", "a")),

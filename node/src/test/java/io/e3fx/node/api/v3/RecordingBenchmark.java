@@ -24,7 +24,7 @@ class RecordingBenchmark {
     private static final RangeRequest REQUEST =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/key")).build();
 
-    private record FakeCall(InetSocketAddress remote, Optional<String> certifiedUser, Executor pool) implements Call {
+    private record FakeCall(InetSocketAddress remote, Optional<String> certificateUser, Executor pool) implements Call {
         @Override
         public ClientStats.Origin origin() {
             return ClientStats.Origin.of(remote, "grpc-go/1.71.1");
@@ -44,7 +44,7 @@ class RecordingBenchmark {
         Rpc<RangeRequest, RangeRequest> echo =
                 Rpc.unary("/KV/Range", List.of(), REQUEST, (_, request, responder) -> responder.send(request));
         var recorded =
-                RecordedStream.on(echo, new ServedMethods().member.stats().clients());
+                RecordedStream.wrap(echo, new ServedMethods().member.stats().clients());
         for (int round = 0; round < 6; round++) {
             System.out.printf("plain %d ns, recorded %d ns%n", nanosPerCall(echo), nanosPerCall(recorded));
         }
@@ -59,10 +59,10 @@ class RecordingBenchmark {
         for (long start = System.nanoTime(); System.nanoTime() - start < ROUND_NANOS; calls++) {
             var stream = method.opener().open(call);
             stream.receive(REQUEST);
-            stream.receivedAll();
+            stream.onHalfClose();
             var _ = stream.next();
-            stream.sending(100);
-            stream.endsWith(CallStatus.OK);
+            stream.onSend(100);
+            stream.onEnd(CallStatus.OK);
             stream.close();
         }
         return (threads.getCurrentThreadCpuTime() - cpuNanos) / calls;

@@ -65,7 +65,8 @@ final class ServedMethods {
                 1 << 30,
                 clock.instant()));
         readiness.ready();
-        context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), clock, AuthSettings.DEFAULT));
+        context = new ServiceContext(
+                member, feed.storeReadiness(), new Callers(feed.tokens(), clock, AuthSettings.DEFAULT));
         methods.addAll(new KvService(context, new V3Limits(128, 1000, 2, 1)).methods());
         methods.addAll(new ClusterService(
                         context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()), 1)
@@ -108,7 +109,7 @@ final class ServedMethods {
         FakeCall call = new FakeCall(user);
         BidiStream<Q, ?> stream = method.opener().open(call);
         stream.receive((Q) request);
-        stream.receivedAll();
+        stream.onHalfClose();
         return () -> {
             ResponseStream.Next<?> next = stream.next();
             while (next instanceof ResponseStream.Next.Nothing) {
@@ -133,7 +134,7 @@ final class ServedMethods {
         }
 
         @Override
-        public Optional<String> certifiedUser() {
+        public Optional<String> certificateUser() {
             return user;
         }
 

@@ -48,7 +48,7 @@ final class WatchDriver implements Call {
     }
 
     @Override
-    public Optional<String> certifiedUser() {
+    public Optional<String> certificateUser() {
         return user;
     }
 
@@ -87,7 +87,7 @@ final class WatchDriver implements Call {
     }
 
     /** Returns all responses that are currently available. */
-    List<WatchResponse> rest() {
+    List<WatchResponse> drain() {
         List<WatchResponse> responses = new ArrayList<>();
         for (var next = next(); next.isPresent(); next = next()) {
             responses.add(next.get());

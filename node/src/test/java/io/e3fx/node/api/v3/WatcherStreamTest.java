@@ -84,7 +84,7 @@ class WatcherStreamTest {
         assertCreated(key("a"), "0@1 created");
         store.apply(IntStream.range(0, 1500).mapToObj(i -> putting("a", "" + i)).toArray(V3Request[]::new));
 
-        assertThat(driver.rest()).extracting(WatchResponse::getEventsCount).containsExactly(1000, 500);
+        assertThat(driver.drain()).extracting(WatchResponse::getEventsCount).containsExactly(1000, 500);
     }
 
     @Test
@@ -242,7 +242,7 @@ class WatcherStreamTest {
 
         store.apply(putting("a", "1"), putting("b", "1"), putting("c", "1"));
         driver.send(progress());
-        List<WatchResponse> responses = driver.rest();
+        List<WatchResponse> responses = driver.drain();
         assertThat(responses)
                 .extracting(WatchDriver::summary)
                 .containsExactlyInAnyOrder("0@2 a=1", "1@2 a=1", "1@3 b=1", "-1@4")
@@ -256,7 +256,7 @@ class WatcherStreamTest {
         assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("0@2 a=1");
         store.apply(putting("a", "3"), putting("a", "4"));
 
-        assertThat(driver.rest())
+        assertThat(driver.drain())
                 .extracting(WatchDriver::summary)
                 .containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
     }
@@ -341,7 +341,9 @@ class WatcherStreamTest {
         return new WatchDriver(
                 store,
                 new ServiceContext(
-                        behind, feed.store(), new Callers(feed.tokens(), member.clock(), AuthSettings.DEFAULT)),
+                        behind,
+                        feed.storeReadiness(),
+                        new Callers(feed.tokens(), member.clock(), AuthSettings.DEFAULT)),
                 Duration.ofDays(1));
     }
 
@@ -351,7 +353,7 @@ class WatcherStreamTest {
 
     /** Compares the responses sorted by watch ID, because the order between watchers is unspecified. */
     private void assertResponses(String... responses) {
-        assertThat(driver.rest().stream().sorted(comparingLong(WatchResponse::getWatchId)))
+        assertThat(driver.drain().stream().sorted(comparingLong(WatchResponse::getWatchId)))
                 .extracting(WatchDriver::summary)
                 .containsExactly(responses);
     }

@@ -73,7 +73,7 @@ class RaftLogTailTest {
 
             assertThat(RaftLogTail.repair(wal(id))).contains(file + " at byte " + end);
 
-            assertThat(RaftLogTail.entries(file).orElseThrow()).isGreaterThan(10);
+            assertThat(RaftLogTail.entryCount(file).orElseThrow()).isGreaterThan(10);
             assertThat(RaftLogTail.lastTerm(file)).hasValue(term);
         }
     }
@@ -194,9 +194,9 @@ class RaftLogTailTest {
             cluster.stop(id);
             Path file = openFile();
             // The count exceeds the last index, because the first entry has index 0.
-            assertThat(RaftLogTail.entries(file).orElseThrow()).isGreaterThan(raftIndex);
+            assertThat(RaftLogTail.entryCount(file).orElseThrow()).isGreaterThan(raftIndex);
             flip(file, endOf(file) - 6);
-            assertThat(RaftLogTail.entries(file)).isEmpty();
+            assertThat(RaftLogTail.entryCount(file)).isEmpty();
         }
     }
 

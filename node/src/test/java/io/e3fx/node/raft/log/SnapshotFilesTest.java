@@ -243,7 +243,7 @@ class SnapshotFilesTest {
         transfer(files, "snapshot-2", at(2, 9));
         Path half = files.getTmpDir().toPath().resolve("0000000000000001-0000000000000008.snap");
         Files.write(half, new byte[] {1, 2, 3});
-        IncomingSnapshots.deleteBroken(files.getTmpDir().toPath());
+        IncomingSnapshots.deleteIncomplete(files.getTmpDir().toPath());
         assertThat(files.getTmpDir().toPath()).isDirectoryContaining(half::equals);
         assertThat(files.getTmpDir().list()).hasSize(1);
     }

@@ -55,7 +55,7 @@ class HandshakesTest {
         tick();
         assertThat(sent).extracting(Handshake::to).containsExactlyInAnyOrder(OTHER, THIRD);
         assertThat(sent.getFirst().from()).isEqualTo(SELF);
-        assertThat(sent.getFirst().data()).isEqualTo(new DataId(9));
+        assertThat(sent.getFirst().dataId()).isEqualTo(new DataId(9));
         nanos += 10_000;
         tick();
         assertThat(sent).hasSize(2);
@@ -168,12 +168,12 @@ class HandshakesTest {
         tick();
         responses.forEach(response -> response.completeExceptionally(new IllegalStateException()));
         assertThat(handshakes.isConnectedFor(OTHER, Duration.ZERO)).isFalse();
-        assertThat(handshakes.dataOf(OTHER)).isEmpty();
+        assertThat(handshakes.dataIdOf(OTHER)).isEmpty();
         nanos += 100;
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.isConnectedFor(OTHER, Duration.ofNanos(1))).isFalse();
-        assertThat(handshakes.dataOf(OTHER)).isPresent();
+        assertThat(handshakes.dataIdOf(OTHER)).isPresent();
     }
 
     @Test

@@ -34,8 +34,8 @@ class KnownMembersTest {
     @Test
     void persistsDirectoryIdImmediately() throws IOException {
         known().recordDataId(A, FIRST);
-        assertThat(known().dataOf(A)).contains(FIRST);
-        assertThat(known().newest().seenDataIds()).containsExactly(Map.entry(A, FIRST));
+        assertThat(known().dataIdOf(A)).contains(FIRST);
+        assertThat(known().clusterInfo().seenDataIds()).containsExactly(Map.entry(A, FIRST));
     }
 
     @Test
@@ -43,7 +43,7 @@ class KnownMembersTest {
         KnownMembers known = known();
         known.recordDataId(A, FIRST);
         known.recordDataId(A, SECOND);
-        assertThat(known.dataOf(A)).contains(FIRST);
+        assertThat(known.dataIdOf(A)).contains(FIRST);
     }
 
     @Test
@@ -53,8 +53,8 @@ class KnownMembersTest {
         State state = State.initial(INITIAL_MEMBERS.membership())
                 .apply(new Command.AdmitMember(A, SECOND, RaftCluster.NOW))
                 .next();
-        known.learn(new Applied(state, 5, 1));
-        assertThat(known.dataOf(A)).contains(SECOND);
+        known.update(new Applied(state, 5, 1));
+        assertThat(known.dataIdOf(A)).contains(SECOND);
         assertThat(known.needsDataId(A)).isFalse();
     }
 
@@ -62,7 +62,7 @@ class KnownMembersTest {
     void recordsDirectoryIdsOnlyForInitialMembers() throws IOException {
         KnownMembers known = known();
         known.recordDataId(new MemberId(77), FIRST);
-        assertThat(known.newest().seenDataIds()).isEmpty();
+        assertThat(known.clusterInfo().seenDataIds()).isEmpty();
         assertThat(folder.resolve("peers")).doesNotExist();
     }
 
@@ -71,7 +71,7 @@ class KnownMembersTest {
         KnownMembers known = known();
         Files.createDirectories(folder.resolve("peers.tmp").resolve("obstacle"));
         assertThatThrownBy(() -> known.recordDataId(A, FIRST)).isInstanceOf(IOException.class);
-        assertThat(known.dataOf(A)).isEmpty();
+        assertThat(known.dataIdOf(A)).isEmpty();
     }
 
     private KnownMembers known() throws IOException {

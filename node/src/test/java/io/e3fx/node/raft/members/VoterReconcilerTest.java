@@ -48,7 +48,7 @@ class VoterReconcilerTest {
     void doesNothingIfVotersMatchMembers() {
         tick();
         assertThat(ratis.requested).isEmpty();
-        assertThat(reconciler.votes().isWithout(D, 0)).isTrue();
+        assertThat(reconciler.votes().confirmsRemoval(D, 0)).isTrue();
     }
 
     @Test
@@ -57,7 +57,7 @@ class VoterReconcilerTest {
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
         assertThat(ratis.requested).isEmpty();
-        assertThat(reconciler.votes().leads()).isFalse();
+        assertThat(reconciler.votes().isReadyLeader()).isFalse();
     }
 
     @Test
@@ -114,11 +114,11 @@ class VoterReconcilerTest {
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
         assertThat(ratis.requested).containsExactly("remove " + B);
-        assertThat(reconciler.votes().isWithout(B, cluster.raftIndex)).isFalse();
+        assertThat(reconciler.votes().confirmsRemoval(B, cluster.raftIndex)).isFalse();
         ratis.commit();
         tick();
-        assertThat(reconciler.votes().isWithout(B, cluster.raftIndex)).isTrue();
-        assertThat(reconciler.votes().isWithout(B, cluster.raftIndex + 1)).isFalse();
+        assertThat(reconciler.votes().confirmsRemoval(B, cluster.raftIndex)).isTrue();
+        assertThat(reconciler.votes().confirmsRemoval(B, cluster.raftIndex + 1)).isFalse();
     }
 
     @Test
@@ -231,13 +231,13 @@ class VoterReconcilerTest {
         letDVote();
         cluster.apply(new Command.RemoveMember(D, NOW));
         tick();
-        assertThat(reconciler.votes().isWithout(D, cluster.raftIndex)).isFalse();
+        assertThat(reconciler.votes().confirmsRemoval(D, cluster.raftIndex)).isFalse();
         ratis.commit();
         tick();
         assertThat(ratis.requested).containsExactly("add " + D, "remove " + D);
         ratis.commit();
         tick();
-        assertThat(reconciler.votes().isWithout(D, cluster.raftIndex)).isTrue();
+        assertThat(reconciler.votes().confirmsRemoval(D, cluster.raftIndex)).isTrue();
     }
 
     @Test
@@ -445,7 +445,7 @@ class VoterReconcilerTest {
         }
 
         @Override
-        public Optional<DataId> dataOf(MemberId member) {
+        public Optional<DataId> dataIdOf(MemberId member) {
             return Optional.ofNullable(reachable.get(member));
         }
 

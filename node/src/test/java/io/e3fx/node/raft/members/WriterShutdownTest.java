@@ -30,7 +30,7 @@ class WriterShutdownTest {
         Future<?> work = thread.submit(this::work);
         startedAt.await();
 
-        Thread ending = Thread.ofVirtual().start(() -> WriterShutdown.of(thread, LONG));
+        Thread ending = Thread.ofVirtual().start(() -> WriterShutdown.shutdownAndAwait(thread, LONG));
         while (!thread.isShutdown()) {
             Thread.onSpinWait();
         }
@@ -47,7 +47,7 @@ class WriterShutdownTest {
         Future<?> work = thread.submit(this::work);
         startedAt.await();
 
-        WriterShutdown.of(thread, Duration.ofMillis(20));
+        WriterShutdown.shutdownAndAwait(thread, Duration.ofMillis(20));
 
         assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS)).hasRootCauseInstanceOf(InterruptedException.class);
     }
@@ -58,7 +58,7 @@ class WriterShutdownTest {
         startedAt.await();
 
         Thread.currentThread().interrupt();
-        WriterShutdown.of(thread, LONG);
+        WriterShutdown.shutdownAndAwait(thread, LONG);
 
         assertThat(Thread.interrupted()).isTrue();
         assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS)).hasRootCauseInstanceOf(InterruptedException.class);

@@ -55,15 +55,15 @@ class PeerMessagesTest {
     @Test
     void removalIsConfirmedOnlyByLeaderThatHasCompletedIt() {
         Votes through = new Votes(true, 1, 10, Set.of(Y), true, Optional.of(Y));
-        assertThat(through.isWithout(X, 10)).isTrue();
-        assertThat(through.isWithout(X, 11)).isFalse();
-        assertThat(through.isWithout(Y, 10)).isFalse();
-        assertThat(through.asFollower().isWithout(X, 10)).isFalse();
-        assertThat(new Votes(true, 1, 10, Set.of(Y, X), true, Optional.empty()).isWithout(X, 10))
+        assertThat(through.confirmsRemoval(X, 10)).isTrue();
+        assertThat(through.confirmsRemoval(X, 11)).isFalse();
+        assertThat(through.confirmsRemoval(Y, 10)).isFalse();
+        assertThat(through.asFollower().confirmsRemoval(X, 10)).isFalse();
+        assertThat(new Votes(true, 1, 10, Set.of(Y, X), true, Optional.empty()).confirmsRemoval(X, 10))
                 .isFalse();
-        assertThat(new Votes(true, 1, 10, Set.of(Y), false, Optional.empty()).isWithout(X, 10))
+        assertThat(new Votes(true, 1, 10, Set.of(Y), false, Optional.empty()).confirmsRemoval(X, 10))
                 .isFalse();
-        assertThat(new Votes(true, 1, 10, Set.of(Y), true, Optional.of(X)).isWithout(X, 10))
+        assertThat(new Votes(true, 1, 10, Set.of(Y), true, Optional.of(X)).confirmsRemoval(X, 10))
                 .isFalse();
     }
 

@@ -48,11 +48,11 @@ public final class KeyCalls {
      * @return absent if the write needs several requests or has no v3 equivalent
      */
     public static Optional<RawRequest> of(Write write) {
-        if (!TxnPart.isPossible(write)) {
+        if (!TxnPart.isSupported(write)) {
             return Optional.empty();
         }
         long seconds = MutationLeases.grantedSeconds(write);
-        TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.named(write), true);
+        TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.referencedLease(write), true);
         // An unguarded delete needs no compare, because its response shows whether the key existed.
         boolean isPlain = part.operations().size() == 1
                 && (part.compares().isEmpty() || (write instanceof Write.Delete && !write.isGuarded()));

@@ -53,11 +53,14 @@ final class MutationLeases {
     static long grantedSeconds(Write write) {
         return write.ttl() instanceof Ttl.Unchanged
                 ? 0
-                : write.ttl().time().map(time -> Math.max(1, time.seconds())).orElse(0L);
+                : write.ttl()
+                        .toSeconds()
+                        .map(time -> Math.max(1, time.seconds()))
+                        .orElse(0L);
     }
 
     /** Returns the ID of the existing lease that the write refers to, or 0 if it refers to none. */
-    static long named(Write write) {
+    static long referencedLease(Write write) {
         return switch (write.ttl()) {
             case Ttl.OnLease(long lease) -> lease;
             case Ttl.FormerLease(long lease) -> lease;
@@ -69,13 +72,15 @@ final class MutationLeases {
     long of(Write write) throws EtcdException, InterruptedException {
         long seconds = grantedSeconds(write);
         if (seconds == 0) {
-            return write.ttl() instanceof Ttl.FormerLease(long lease) && gone.containsKey(lease) ? 0 : named(write);
+            return write.ttl() instanceof Ttl.FormerLease(long lease) && gone.containsKey(lease)
+                    ? 0
+                    : referencedLease(write);
         }
-        Long lease = granted.get(owner(write));
+        Long lease = granted.get(leaseOwner(write));
         if (lease == null) {
             // Retrying is safe: a lease whose grant response was lost gets no keys and expires.
             lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
-            granted.put(owner(write), lease);
+            granted.put(leaseOwner(write), lease);
             unused.add(lease);
         }
         return lease;
@@ -90,8 +95,8 @@ final class MutationLeases {
      * Protects the leases of these writes from being revoked. The writes may have been applied, so revoking could
      * delete keys.
      */
-    void keep(List<TxnPart> parts) {
-        parts.forEach(part -> unused.remove(granted.getOrDefault(owner(part.write()), 0L)));
+    void markUsed(List<TxnPart> parts) {
+        parts.forEach(part -> unused.remove(granted.getOrDefault(leaseOwner(part.write()), 0L)));
     }
 
     /** Revokes the granted leases that certainly have no keys. */
@@ -141,12 +146,12 @@ final class MutationLeases {
 
     private Set<Long> candidates(List<Write> among) {
         return among.stream()
-                .map(MutationLeases::named)
+                .map(MutationLeases::referencedLease)
                 .filter(lease -> lease != 0 && !gone.containsKey(lease))
                 .collect(Collectors.toSet());
     }
 
-    private static Object owner(Write write) {
+    private static Object leaseOwner(Write write) {
         return write.ttl() instanceof Ttl.Shared shared ? shared.sourceLease() : write;
     }
 }

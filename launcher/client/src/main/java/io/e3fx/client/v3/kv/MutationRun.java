@@ -108,7 +108,7 @@ final class MutationRun {
     /** Applies the mutation. If interrupted, reports the outcome of all remaining groups as unknown. */
     void run() {
         for (int index = 0; index < mutation.groups().size(); index++) {
-            if (writes(index).stream().allMatch(TxnPart::isPossible)) {
+            if (writes(index).stream().allMatch(TxnPart::isSupported)) {
                 pending.add(index);
             } else {
                 String message = "a v3 transaction does not support this write of "
@@ -200,11 +200,11 @@ final class MutationRun {
             try {
                 return transaction.send();
             } catch (OutcomeUnknownException unknown) {
-                leases.keep(parts);
+                leases.markUsed(parts);
                 throw unknown;
             } catch (RejectedException rejected) {
                 if (rejected.is(Reason.NO_SPACE)) {
-                    leases.keep(parts);
+                    leases.markUsed(parts);
                 }
                 throw rejected;
             }
@@ -235,7 +235,7 @@ final class MutationRun {
             }
         }
         if (result.isApplied()) {
-            leases.keep(parts);
+            leases.markUsed(parts);
             maxGroups = Math.min(2 * maxGroups, Integer.MAX_VALUE);
         }
         if (!outcomes.isEmpty()) {
@@ -260,7 +260,7 @@ final class MutationRun {
                     : Optional.empty();
         }
         return Optional.of(
-                part.isTree() && found.isEmpty()
+                part.isPrefixDelete() && found.isEmpty()
                         ? new WriteOutcome.Conflict(write.key(), Optional.empty())
                         : new WriteOutcome.Applied(part.event(found, result.revision())));
     }
@@ -322,7 +322,7 @@ final class MutationRun {
         if (!(write instanceof Write.DeletePrefix) || write.key().equals(Key.EMPTY)) {
             return false;
         }
-        ByteRange own = ByteRange.only(Pairs.bytes(write.key().bytes()));
+        ByteRange own = ByteRange.singleKey(Pairs.bytes(write.key().bytes()));
         RangeRequest count =
                 RangeRequest.newBuilder().setKey(own.key()).setCountOnly(true).build();
         return retries.read(() -> !calls.readableOf(own).isEmpty()

@@ -81,10 +81,10 @@ final class RevisionReads {
 
     Changes deletedBy(Write.DeletePrefix delete) throws InterruptedException {
         try {
-            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(delete.prefix()))));
+            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.withPrefix(Pairs.bytes(delete.prefix()))));
             if (!delete.key().equals(Key.EMPTY)) {
-                ranges.addAll(retries.repeat(() ->
-                        calls.readableOf(ByteRange.only(Pairs.bytes(delete.key().bytes())))));
+                ranges.addAll(retries.repeat(() -> calls.readableOf(
+                        ByteRange.singleKey(Pairs.bytes(delete.key().bytes())))));
             }
             return changes(ranges);
         } catch (EtcdException failure) {
@@ -137,7 +137,7 @@ final class RevisionReads {
         Map<ByteString, KeyValue> found = new HashMap<>();
         AtomicLong valueBytes = new AtomicLong();
         // Read at revision 1 (the empty store) or later, because 0 would mean the current revision.
-        new RangeScan(calls.at(Math.max(1, at)), retries.awaiting())
+        new RangeScan(calls.at(Math.max(1, at)), retries.awaitingCluster())
                 .readPages(ranges, PageCursor.Paging.BOUNDED, true, (page, _) -> {
                     for (KeyValue pair : page.getKvsList()) {
                         found.put(pair.getKey(), pair);
@@ -189,7 +189,7 @@ final class RevisionReads {
     private static ByteRange range(RequestOp write) {
         DeleteRangeRequest delete = write.getRequestDeleteRange();
         return write.hasRequestPut()
-                ? ByteRange.only(write.getRequestPut().getKey())
+                ? ByteRange.singleKey(write.getRequestPut().getKey())
                 : ByteRange.of(delete.getKey(), delete.getRangeEnd());
     }
 }

@@ -61,7 +61,7 @@ final class Transaction {
      */
     boolean hasChanged(Result result) {
         return result.isApplied()
-                && (!parts.stream().allMatch(TxnPart::isTree)
+                && (!parts.stream().allMatch(TxnPart::isPrefixDelete)
                         || result.found().stream().anyMatch(Optional::isPresent));
     }
 
@@ -74,15 +74,16 @@ final class Transaction {
      * @throws EtcdException if a read fails, or the revisions to search have been compacted
      */
     Optional<Result> find(long sinceRevision) throws EtcdException, InterruptedException {
-        long newest = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0);
+        long newest =
+                calls.call(V3Method.RANGE, calls.probeRequest()).etcdIndex().orElse(0);
         TxnPart witness = parts.stream()
-                .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
+                .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isPrefixDelete() ? 2 : 1))
                 .orElseThrow();
         long revision = nextChange(witness, sinceRevision, newest);
         while (revision <= newest) {
             long candidate = revision;
             Optional<List<Optional<KeyValue>>> before = appliedAt(candidate);
-            if (before.isPresent() || witness.comparesRevision() || witness.isTree()) {
+            if (before.isPresent() || witness.comparesRevision() || witness.isPrefixDelete()) {
                 return before.map(found -> new Result(true, found, candidate));
             }
             revision = nextChange(witness, candidate, newest);
@@ -151,7 +152,7 @@ final class Transaction {
     private Optional<List<Optional<KeyValue>>> appliedAt(long revision) throws EtcdException, InterruptedException {
         List<RangeRequest> requests = new ArrayList<>();
         for (TxnPart part : parts) {
-            if (!part.isTree()) {
+            if (!part.isPrefixDelete()) {
                 requests.add(at(part, revision - 1).build());
                 requests.add(at(part, revision).build());
             }
@@ -207,7 +208,7 @@ final class Transaction {
     }
 
     private static Optional<KeyValue> previous(TxnPart part, Iterator<ResponseOp> responses) {
-        if (part.isTree()) {
+        if (part.isPrefixDelete()) {
             long deleted = 0;
             for (int i = 0; i < part.operations().size(); i++) {
                 deleted += responses.next().getResponseDeleteRange().getDeleted();

@@ -24,12 +24,12 @@ import java.util.Optional;
 record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) {
 
     /** Whether a write can be part of a transaction. */
-    static boolean isPossible(Write write) {
+    static boolean isSupported(Write write) {
         return !(write instanceof Write.Extension);
     }
 
     /**
-     * Creates the part for a write that satisfies {@link #isPossible}.
+     * Creates the part for a write that satisfies {@link #isSupported}.
      *
      * @param lease the lease of a put, or 0
      * @param withOwnKey whether a directory delete includes the key that has the directory's name
@@ -41,7 +41,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
             case Write.Put _ -> put(write, lease, compares(key, write.guard()));
             case Write.SetTtl _ -> put(write, lease, compares(key, ofExistingKey));
             case Write.Delete _ -> delete(write, compares(key, ofExistingKey));
-            case Write.DeletePrefix tree -> deleteTree(tree, withOwnKey);
+            case Write.DeletePrefix tree -> deletePrefix(tree, withOwnKey);
             case Write.Extension _ ->
                 throw new IllegalArgumentException(
                         "not supported in a transaction: " + write.getClass().getSimpleName());
@@ -66,13 +66,13 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return Pairs.bytes(write.key().bytes());
     }
 
-    boolean isTree() {
+    boolean isPrefixDelete() {
         return write instanceof Write.DeletePrefix;
     }
 
     /** Whether this part has a guard on a single key. */
     boolean comparesKey() {
-        return !isTree() && !compares.isEmpty();
+        return !isPrefixDelete() && !compares.isEmpty();
     }
 
     /** Whether the guard compares the mod revision, and so can never hold again once the key has changed. */
@@ -108,7 +108,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
 
     /** Returns the event, without TTLs, that this part causes if applied at the given revision. */
     WriteEvent event(Optional<KeyValue> before, long revision) {
-        return isTree()
+        return isPrefixDelete()
                 ? Pairs.event(write.key(), Optional.empty(), Optional.empty(), revision)
                 : Pairs.event(write.key(), before, after(before, revision), revision);
     }
@@ -134,8 +134,8 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return new TxnPart(write, compares, List.of(operation(delete)));
     }
 
-    private static TxnPart deleteTree(Write.DeletePrefix write, boolean withOwnKey) {
-        ByteRange below = ByteRange.below(Pairs.bytes(write.prefix()));
+    private static TxnPart deletePrefix(Write.DeletePrefix write, boolean withOwnKey) {
+        ByteRange below = ByteRange.withPrefix(Pairs.bytes(write.prefix()));
         List<DeleteRangeRequest.Builder> ranges = new ArrayList<>();
         ranges.add(DeleteRangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
         if (withOwnKey) {

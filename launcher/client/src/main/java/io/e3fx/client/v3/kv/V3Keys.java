@@ -53,7 +53,7 @@ public class V3Keys implements KeyValues, Revisions {
     public Optional<KeyEntry> get(Key key) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(key.bytes());
         return retries.read(() -> {
-            if (calls.readableOf(ByteRange.only(name)).isEmpty()) {
+            if (calls.readableOf(ByteRange.singleKey(name)).isEmpty()) {
                 throw GrpcErrors.rejected(
                         Reason.PERMISSION_DENIED,
                         "permission denied",
@@ -97,7 +97,8 @@ public class V3Keys implements KeyValues, Revisions {
     public static Reply<KeyCount> countAtMember(V3Calls calls, KeyRange counted)
             throws EtcdException, InterruptedException {
         Reply<?> before = calls.call(
-                V3Method.RANGE, calls.query().toBuilder().setSerializable(true).build());
+                V3Method.RANGE,
+                calls.probeRequest().toBuilder().setSerializable(true).build());
         V3Calls member = calls.via(before.endpoint());
         long keys = 0;
         ByteRange below = ByteRange.of(counted);
@@ -124,7 +125,7 @@ public class V3Keys implements KeyValues, Revisions {
     private List<KeyEntry> readAllOnce(List<Key> keys) throws EtcdException, InterruptedException {
         List<Key> readable = new ArrayList<>();
         for (Key key : keys) {
-            if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
+            if (!calls.readableOf(ByteRange.singleKey(Pairs.bytes(key.bytes()))).isEmpty()) {
                 readable.add(key);
             }
         }
@@ -147,7 +148,7 @@ public class V3Keys implements KeyValues, Revisions {
             // The leases of a snapshot never expire.
             return Optional.empty();
         }
-        return retries.read(() -> new KeyExpirations(calls).left(lease))
+        return retries.read(() -> new KeyExpirations(calls).remainingTtl(lease))
                 .map(calls.scheduler().instant()::plus);
     }
 

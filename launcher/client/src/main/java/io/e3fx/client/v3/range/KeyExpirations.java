@@ -15,26 +15,26 @@ import java.util.SequencedMap;
 /** Looks up when keys expire by reading their leases, and caches each lease's TTL. Confined to one thread. */
 public final class KeyExpirations {
 
-    private static final int MAX_KNOWN = 10_000;
+    private static final int MAX_CACHED = 10_000;
 
     private final V3Calls calls;
-    private final SequencedMap<Long, Optional<Duration>> known = new LinkedHashMap<>();
+    private final SequencedMap<Long, Optional<Duration>> cache = new LinkedHashMap<>();
 
     public KeyExpirations(V3Calls calls) {
         this.calls = calls;
     }
 
     /** Returns the remaining TTL of a lease; absent without a lease, without permission, or at a pinned revision. */
-    public Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
+    public Optional<Duration> remainingTtl(long lease) throws EtcdException, InterruptedException {
         if (lease == 0 || calls.pinnedRevision() > 0) {
             return Optional.empty();
         }
-        Optional<Duration> left = known.get(lease);
+        Optional<Duration> left = cache.get(lease);
         if (left == null) {
             left = fetch(lease);
-            known.put(lease, left);
-            if (known.size() > MAX_KNOWN) {
-                known.pollFirstEntry();
+            cache.put(lease, left);
+            if (cache.size() > MAX_CACHED) {
+                cache.pollFirstEntry();
             }
         }
         return left;
@@ -42,7 +42,7 @@ public final class KeyExpirations {
 
     /** Returns a copy of the entry with the remaining TTL of its lease. */
     public KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
-        return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
+        return node.lease() == 0 ? node : withTtl(node, remainingTtl(node.lease()));
     }
 
     public KeyEntry withTtl(KeyEntry node, Optional<Duration> ttl) {

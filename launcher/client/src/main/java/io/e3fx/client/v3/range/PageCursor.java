@@ -72,7 +72,7 @@ public final class PageCursor {
 
     PageCursor(List<ByteRange> ranges, Paging paging) {
         this.ranges = new ArrayDeque<>(ranges);
-        this.ranges.removeIf(range -> !range.has(range.from()));
+        this.ranges.removeIf(range -> !range.contains(range.from()));
         this.paging = paging;
         this.limit = paging.firstKeys;
     }
@@ -120,7 +120,9 @@ public final class PageCursor {
     }
 
     private ByteRange requested() {
-        return ranges.getFirst().and(ByteRange.below(window).startingAt(next)).orElseThrow();
+        return ranges.getFirst()
+                .intersection(ByteRange.withPrefix(window).startingAt(next))
+                .orElseThrow();
     }
 
     /**
@@ -131,7 +133,8 @@ public final class PageCursor {
         ByteRange range = ranges.getFirst();
         return switch (paging) {
             case LARGE ->
-                limit <= lastPageKeys * 2 && range.and(ByteRange.below(window)).equals(Optional.of(range));
+                limit <= lastPageKeys * 2
+                        && range.intersection(ByteRange.withPrefix(window)).equals(Optional.of(range));
             case SMALL, NAMES -> true;
             case BOUNDED -> false;
         };

@@ -80,17 +80,17 @@ public final class PastChanges {
     public Coverage read(Optional<ByteRange> below) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(watched.bytes());
         boolean isConfirmed = true;
-        for (ByteRange range : below.isEmpty() ? List.of(ByteRange.only(name)) : ranges(name, below.get())) {
+        for (ByteRange range : below.isEmpty() ? List.of(ByteRange.singleKey(name)) : ranges(name, below.get())) {
             isConfirmed &= read(
                     range,
-                    key -> below.isEmpty() || key.equals(name) || below.get().has(key));
+                    key -> below.isEmpty() || key.equals(name) || below.get().contains(key));
         }
-        long before = before();
+        long before = baseRevision();
         return new Coverage(before == EMPTY_REVISION ? 1 : before + 1, newest, compacted > 0, isConfirmed);
     }
 
     /** The revision before the first one to read. */
-    private long before() {
+    private long baseRevision() {
         return Math.max(Math.max(compacted, EMPTY_REVISION), newest - maxRevisions);
     }
 
@@ -102,7 +102,7 @@ public final class PastChanges {
         if (!name.isEmpty()) {
             for (ByteRange between : calls.readableOf(new ByteRange(ByteRange.after(name), below.from()))) {
                 if (count(between, newest) > 0) {
-                    List<ByteRange> ranges = new ArrayList<>(calls.readableOf(ByteRange.only(name)));
+                    List<ByteRange> ranges = new ArrayList<>(calls.readableOf(ByteRange.singleKey(name)));
                     ranges.addAll(calls.readableOf(below));
                     return ranges;
                 }
@@ -113,7 +113,7 @@ public final class PastChanges {
 
     /** Delivers the changes in one range, and returns whether they are known to be complete. */
     private boolean read(ByteRange range, Predicate<ByteString> isWanted) throws EtcdException, InterruptedException {
-        seen = before();
+        seen = baseRevision();
         OptionalLong last = lastChange(range);
         boolean requestsProgress = last.isEmpty() && RangeWatch.hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
@@ -204,7 +204,7 @@ public final class PastChanges {
         if (seen >= newest || range.equals(ByteRange.ALL)) {
             return OptionalLong.of(newest);
         }
-        if (!range.equals(ByteRange.only(range.from()))) {
+        if (!range.equals(ByteRange.singleKey(range.from()))) {
             return OptionalLong.empty();
         }
         RangeRequest.Builder key = request(range, newest).setKeysOnly(true);

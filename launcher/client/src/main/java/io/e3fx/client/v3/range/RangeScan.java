@@ -44,7 +44,7 @@ public final class RangeScan {
                 ? ByteRange.ALL
                 : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(scan.after())));
         List<ByteRange> ranges = readable(ByteRange.of(scan.range())).stream()
-                .flatMap(range -> range.and(rest).stream())
+                .flatMap(range -> range.intersection(rest).stream())
                 .toList();
         readPages(ranges, scan.hasSmallPages() ? Paging.SMALL : Paging.NAMES, scan.wantsValues(), (response, page) -> {
             for (KeyValue pair : response.getKvsList()) {

@@ -29,8 +29,8 @@ public final class WriteWatch implements AutoCloseable {
 
     /** Watches the readable keys with this prefix, at a member that has a quorum. */
     public WriteWatch(V3Calls calls, Bytes prefix) throws EtcdException, InterruptedException {
-        Reply<?> now = calls.call(V3Method.RANGE, calls.query());
-        ByteRange all = ByteRange.below(Pairs.bytes(prefix));
+        Reply<?> now = calls.call(V3Method.RANGE, calls.probeRequest());
+        ByteRange all = ByteRange.withPrefix(Pairs.bytes(prefix));
         List<ByteRange> readable = calls.readableOf(all);
         isRestricted = !all.without(readable).isEmpty();
         // If nothing is readable, let the cluster reject the watch.

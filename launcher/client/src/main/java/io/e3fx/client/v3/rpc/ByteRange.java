@@ -23,7 +23,7 @@ public record ByteRange(ByteString from, ByteString end) {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     /** All keys with this prefix. */
-    public static ByteRange below(ByteString prefix) {
+    public static ByteRange withPrefix(ByteString prefix) {
         return of(KeyRange.withPrefix(Pairs.bytes(prefix)));
     }
 
@@ -34,14 +34,14 @@ public record ByteRange(ByteString from, ByteString end) {
     /** Converts the API's {@code key} and {@code range_end} to a range. */
     public static ByteRange of(ByteString key, ByteString rangeEnd) {
         if (rangeEnd.isEmpty()) {
-            return only(key);
+            return singleKey(key);
         }
         return new ByteRange(
                 key.equals(ZERO) ? ByteString.EMPTY : key, rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
     }
 
     /** Returns the range that contains only this key. */
-    public static ByteRange only(ByteString key) {
+    public static ByteRange singleKey(ByteString key) {
         return new ByteRange(key, after(key));
     }
 
@@ -60,7 +60,7 @@ public record ByteRange(ByteString from, ByteString end) {
         return end.isEmpty() ? ZERO : end;
     }
 
-    public boolean has(ByteString key) {
+    public boolean contains(ByteString key) {
         return ORDER.compare(key, from) >= 0 && (end.isEmpty() || ORDER.compare(key, end) < 0);
     }
 
@@ -70,9 +70,10 @@ public record ByteRange(ByteString from, ByteString end) {
     }
 
     /** Narrows this range to the common prefix of two of its keys. */
-    public ByteRange around(ByteString first, ByteString second) {
+    public ByteRange narrowToCommonPrefix(ByteString first, ByteString second) {
         int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
-        return and(below(mismatch < 0 ? first : first.substring(0, mismatch))).orElse(this);
+        return intersection(withPrefix(mismatch < 0 ? first : first.substring(0, mismatch)))
+                .orElse(this);
     }
 
     /** Whether the given range, which must not start earlier, overlaps or adjoins this one. */
@@ -81,7 +82,7 @@ public record ByteRange(ByteString from, ByteString end) {
     }
 
     /** Returns the union with an overlapping or adjoining range. */
-    ByteRange with(ByteRange later) {
+    ByteRange union(ByteRange later) {
         boolean isLonger = !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
         return isLonger ? new ByteRange(from, later.end) : this;
     }
@@ -103,7 +104,7 @@ public record ByteRange(ByteString from, ByteString end) {
     }
 
     /** Returns the intersection of the two ranges, if any. */
-    public Optional<ByteRange> and(ByteRange other) {
+    public Optional<ByteRange> intersection(ByteRange other) {
         ByteString first = ORDER.compare(from, other.from) >= 0 ? from : other.from;
         ByteString last =
                 end.isEmpty() || (!other.end.isEmpty() && ORDER.compare(other.end, end) < 0) ? other.end : end;

@@ -76,13 +76,13 @@ public final class ReadableKeys {
     private record Writable(List<ByteRange> ranges) implements WritableKeys {
         @Override
         public boolean contains(Key key) {
-            return ranges.stream().anyMatch(range -> range.has(Pairs.bytes(key.bytes())));
+            return ranges.stream().anyMatch(range -> range.contains(Pairs.bytes(key.bytes())));
         }
 
         @Override
-        public boolean containsAnyWith(Bytes prefix) {
-            ByteRange below = ByteRange.below(Pairs.bytes(prefix));
-            return ranges.stream().anyMatch(range -> range.and(below).isPresent());
+        public boolean containsAnyWithPrefix(Bytes prefix) {
+            ByteRange below = ByteRange.withPrefix(Pairs.bytes(prefix));
+            return ranges.stream().anyMatch(range -> range.intersection(below).isPresent());
         }
     }
 
@@ -162,7 +162,7 @@ public final class ReadableKeys {
                 .toList()) {
             Optional<ByteRange> last = merged.isEmpty() ? Optional.empty() : Optional.of(merged.getLast());
             if (last.isPresent() && last.get().touches(next)) {
-                merged.set(merged.size() - 1, last.get().with(next));
+                merged.set(merged.size() - 1, last.get().union(next));
             } else {
                 merged.add(next);
             }

@@ -45,7 +45,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                 .map(watcher -> ByteRange.of(watcher.getKey(), watcher.getRangeEnd()))
                 .toList();
         this.rows = index.changesFrom(startRevision).stream()
-                .filter(row -> ranges.stream().anyMatch(range -> range.has(row.key())))
+                .filter(row -> ranges.stream().anyMatch(range -> range.contains(row.key())))
                 .iterator();
         this.pending = rows.hasNext() ? rows.next() : null;
     }

@@ -62,7 +62,7 @@ public final class V3Calls {
             ReadableKeys readableKeys) {
         this.transport = transport;
         this.options = options;
-        this.rotation = new EndpointRotation(endpoints, options.writing());
+        this.rotation = new EndpointRotation(endpoints, options.writeRule());
         this.login = login;
         this.readableKeys = readableKeys;
         this.pinnedRevision = 0;
@@ -280,7 +280,7 @@ public final class V3Calls {
 
     private void readIdentity(Endpoint endpoint) throws IOException, EtcdException, InterruptedException {
         try {
-            var _ = at(endpoint, V3Method.RANGE, query());
+            var _ = at(endpoint, V3Method.RANGE, probeRequest());
         } catch (RejectedException rejected) {
             if (!rejected.details().contains("corrupt cluster")) {
                 throw rejected;
@@ -295,7 +295,7 @@ public final class V3Calls {
      * Builds a cheap quorum check: a linearizable, keys-only read of one key that the user may read and that need not
      * exist.
      */
-    public RangeRequest query() throws EtcdException, InterruptedException {
+    public RangeRequest probeRequest() throws EtcdException, InterruptedException {
         ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
         return RangeRequest.newBuilder()
                 .setKey(first.key())
@@ -306,7 +306,7 @@ public final class V3Calls {
 
     /** Reads the current revision. This also verifies the member, so a write that follows needs no separate check. */
     public long currentRevision() throws EtcdException, InterruptedException {
-        Reply<?> reply = call(V3Method.RANGE, query());
+        Reply<?> reply = call(V3Method.RANGE, probeRequest());
         options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));
         return reply.etcdIndex().orElse(0);
     }
@@ -314,7 +314,7 @@ public final class V3Calls {
     /** The parts of a range that the user may read. */
     public List<ByteRange> readableOf(ByteRange range) throws EtcdException, InterruptedException {
         return readableKeys.readable(this).stream()
-                .flatMap(permitted -> permitted.and(range).stream())
+                .flatMap(permitted -> permitted.intersection(range).stream())
                 .toList();
     }
 

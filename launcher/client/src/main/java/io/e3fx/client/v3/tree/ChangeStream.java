@@ -71,7 +71,7 @@ public final class ChangeStream implements WatchStream {
     private long heldBytes;
     private volatile long revision;
     private volatile boolean hasBacklog;
-    private boolean isPart;
+    private boolean isFragment;
 
     /** The number of revisions in the fragments of the current response. */
     private int batchRevisions;
@@ -170,11 +170,11 @@ public final class ChangeStream implements WatchStream {
                 }
                 take(response.get());
                 hasBacklog = ready.size() >= BACKLOG_EVENTS;
-                if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
+                if (!isFragment && emptied.hasCandidates() && !respondsBeforeCheck()) {
                     reportEmptied();
                     nextCheckNanos = calls.scheduler().nanoTime() + CHECK_INTERVAL.toNanos();
                 }
-                isComplete = !isPart && !emptied.hasCandidates();
+                isComplete = !isFragment && !emptied.hasCandidates();
             }
             return true;
         } finally {
@@ -247,7 +247,7 @@ public final class ChangeStream implements WatchStream {
 
     private void take(WatchResponse response) throws EtcdException {
         watch.check(response);
-        isPart = response.getFragment();
+        isFragment = response.getFragment();
         heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {
             batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
@@ -262,9 +262,9 @@ public final class ChangeStream implements WatchStream {
             if (isShownAsDirectory && TreeNodes.isMarker(event.getKv())) {
                 continue;
             }
-            ready.add(TreeNodes.event(isShownAsDirectory ? path.own() : path, event));
+            ready.add(TreeNodes.event(isShownAsDirectory ? path.asOwnKey() : path, event));
         }
-        if (!isPart) {
+        if (!isFragment) {
             long header = RangeWatch.isSynced(response, batchRevisions)
                     ? response.getHeader().getRevision()
                     : 0;

@@ -91,7 +91,8 @@ final class DirectoryRead {
         boolean isRoot = path.isRoot();
         listing.begin();
         boolean mayHaveOwn = !isRoot
-                && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
+                && !calls.readableOf(ByteRange.singleKey(Pairs.bytes(path.bytes())))
+                        .isEmpty();
         Reply<RangeResponse> reply = calls.call(
                 V3Method.RANGE,
                 mayHaveOwn
@@ -99,12 +100,12 @@ final class DirectoryRead {
                                 .setKey(Pairs.bytes(path.bytes()))
                                 .setRevision(calls.pinnedRevision())
                                 .build()
-                        : calls.query());
+                        : calls.probeRequest());
         Optional<KeyValue> own =
                 mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
         long revision = reply.etcdIndex().orElse(0);
         DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
-        if (!path.isOwn()) {
+        if (!path.isOwnKey()) {
             for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
                 for (ByteRange range : calls.readableOf(part.range())) {
                     level.read(range, part.prefix());
@@ -117,8 +118,8 @@ final class DirectoryRead {
             if (own.isPresent() && !isMarked) {
                 listing.child(
                         listing.wantsValues()
-                                ? level.ownKey(path.own(), own.get())
-                                : TreeNodes.of(path.own(), own.get()));
+                                ? level.ownKey(path.asOwnKey(), own.get())
+                                : TreeNodes.of(path.asOwnKey(), own.get()));
             }
             return new Lookup(Optional.of(new DirectoryNode(path)), revision);
         }
@@ -139,9 +140,9 @@ final class DirectoryRead {
         static List<Part> of(TreePath directory, ByteString separator) {
             if (!directory.isRoot()) {
                 ByteString prefix = Pairs.bytes(directory.prefix());
-                return List.of(new Part(ByteRange.below(prefix), prefix));
+                return List.of(new Part(ByteRange.withPrefix(prefix), prefix));
             }
-            ByteRange separated = ByteRange.below(separator);
+            ByteRange separated = ByteRange.withPrefix(separator);
             return List.of(
                     new Part(new ByteRange(ByteString.EMPTY, separator), ByteString.EMPTY),
                     new Part(separated, separator),
@@ -155,7 +156,7 @@ final class DirectoryRead {
         ByteRange window = range;
         int limit = FIRST_PAGE;
         long unread = 0;
-        while (range.has(next)) {
+        while (range.contains(next)) {
             ByteString from = next;
             RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
                     .setKeysOnly(!hasValuesInPages)
@@ -183,21 +184,21 @@ final class DirectoryRead {
             }
             unread = page.getCount() - page.getKvsCount();
             boolean isNarrowed = !window.end().equals(range.end());
-            if (!page.getMore() || !window.has(next)) {
+            if (!page.getMore() || !window.contains(next)) {
                 if (!isNarrowed) {
                     break;
                 }
-                next = window.has(next) ? window.end() : next;
+                next = window.contains(next) ? window.end() : next;
                 window = range;
             } else if (!isNarrowed && limit == MAX_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
-                window = range.around(from, next);
+                window = range.narrowToCommonPrefix(from, next);
             }
         }
     }
 
     /** Emits the remaining keys. Call this after reading the last range. */
     private void end() throws EtcdException, InterruptedException {
-        found(ByteString.EMPTY);
+        resolveUndecided(ByteString.EMPTY);
         readHeldBack();
     }
 
@@ -220,14 +221,14 @@ final class DirectoryRead {
     private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
         ByteString key = pair.getKey();
         if (endOfName < 0) {
-            found(key);
+            resolveUndecided(key);
             undecided.push(pair);
             return ByteRange.after(key);
         }
         ByteString name = key.substring(0, endOfName);
-        found(name);
+        resolveUndecided(name);
         directory(name);
-        return ByteRange.below(key.substring(0, endOfName + 1)).end();
+        return ByteRange.withPrefix(key.substring(0, endOfName + 1)).end();
     }
 
     private int endOfName(ByteString key, int from) {
@@ -240,7 +241,7 @@ final class DirectoryRead {
     }
 
     /** Emits the undecided keys that are not a prefix of {@code next}, and so cannot be directories. */
-    private void found(ByteString next) throws EtcdException, InterruptedException {
+    private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
             key(undecided.pop());
         }

@@ -73,7 +73,10 @@ final class EmptyDirectories {
     List<Event> remove(long revision) throws EtcdException, InterruptedException {
         RangeReader reader = new RangeReader(calls, 0);
         Map<TreePath, List<RangeResponse>> counts = read(
-                reader, List.copyOf(candidates), directory -> ByteRange.below(Pairs.bytes(directory.prefix())), true);
+                reader,
+                List.copyOf(candidates),
+                directory -> ByteRange.withPrefix(Pairs.bytes(directory.prefix())),
+                true);
         List<TreePath> empty = new ArrayList<>();
         for (TreePath directory : candidates) {
             long keys = counts.getOrDefault(directory, List.of()).stream()
@@ -86,7 +89,7 @@ final class EmptyDirectories {
             }
         }
         Map<TreePath, List<RangeResponse>> sameName =
-                read(reader, empty, directory -> ByteRange.only(Pairs.bytes(directory.bytes())), false);
+                read(reader, empty, directory -> ByteRange.singleKey(Pairs.bytes(directory.bytes())), false);
         List<Event> events = new ArrayList<>();
         for (TreePath directory : empty) {
             shown.remove(directory);
@@ -100,7 +103,7 @@ final class EmptyDirectories {
     }
 
     private static Event uncovered(TreePath path, KeyValue pair, long revision) {
-        return Event.put(TreeNodes.of(path, pair), Optional.empty()).at(revision);
+        return Event.put(TreeNodes.of(path, pair), Optional.empty()).withRevision(revision);
     }
 
     /** Reads one range for each directory, skipping the parts that the user may not read. */

@@ -21,7 +21,7 @@ import java.util.List;
 
 /**
  * Scans the keys at and below a tree path. A key that has the same name as a directory is reported as that directory's
- * {@linkplain TreePath#own own key}. Used once, by one thread.
+ * {@linkplain TreePath#asOwnKey own key}. Used once, by one thread.
  */
 final class PathRead {
     private final V3Calls calls;
@@ -47,14 +47,14 @@ final class PathRead {
     void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable =
-                !path.isRoot() && !ranges.readable(ByteRange.only(key)).isEmpty();
+                !path.isRoot() && !ranges.readable(ByteRange.singleKey(key)).isEmpty();
         List<KeyValue> own =
                 isReadable ? ranges.send(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
-        if (!path.isOwn()) {
+        if (!path.isOwnKey()) {
             below();
         }
         if (!own.isEmpty()) {
-            report(hasKeysBelow ? path.own() : path, own.getFirst());
+            report(hasKeysBelow ? path.asOwnKey() : path, own.getFirst());
         } else if (!hasKeysBelow && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
             throw !isReadable && ranges.readable(ByteRange.of(path.range())).isEmpty()
@@ -73,30 +73,30 @@ final class PathRead {
         ranges.readPages(ranges.readable(ByteRange.of(path.range())), Paging.LARGE, wantsValues, (response, page) -> {
             for (KeyValue pair : response.getKvsList()) {
                 hasKeysBelow = true;
-                settle(pair.getKey());
+                resolveUndecided(pair.getKey());
                 undecided.push(pair);
             }
             sink.pageEnded(page);
         });
-        settle(ByteString.EMPTY);
+        resolveUndecided(ByteString.EMPTY);
     }
 
     /** Reports each key in {@code undecided} as soon as the next scanned key shows whether it is also a directory. */
-    private void settle(ByteString next) throws EtcdException, InterruptedException {
+    private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty()) {
             ByteString key = undecided.getFirst().getKey();
             boolean isPrefix = next.startsWith(key);
             if (isPrefix && next.byteAt(key.size()) != calls.separator()) {
                 return;
             }
-            report(isPrefix ? TreeNodes.path(calls, key).own() : TreeNodes.path(calls, key), undecided.pop());
+            report(isPrefix ? TreeNodes.path(calls, key).asOwnKey() : TreeNodes.path(calls, key), undecided.pop());
         }
     }
 
-    private void report(TreePath place, KeyValue pair) throws EtcdException, InterruptedException {
+    private void report(TreePath keyPath, KeyValue pair) throws EtcdException, InterruptedException {
         KeyRow row = new KeyRow(
-                place, wantsValues ? Pairs.withValue(place.key(), pair) : Pairs.withoutValue(place.key(), pair));
+                keyPath, wantsValues ? Pairs.withValue(keyPath.key(), pair) : Pairs.withoutValue(keyPath.key(), pair));
         boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(row);
-        sink.entry(needsTtl ? new KeyRow(place, ranges.withTtl(row.entry())) : row);
+        sink.entry(needsTtl ? new KeyRow(keyPath, ranges.withTtl(row.entry())) : row);
     }
 }

@@ -65,7 +65,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
      * Returns a tree that sends its requests through {@code others} and retries only briefly. Both trees share one set
      * of known directories.
      */
-    public V3Tree through(V3Calls others) {
+    public V3Tree withCalls(V3Calls others) {
         return new V3Tree(others, directories, Retries.brief(others.scheduler()), top, permissionsChanged);
     }
 
@@ -131,7 +131,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     @Override
     public TreePath locate(Key key) {
         TreePath path = TreePath.of(key.bytes(), calls.separator());
-        return directories.contains(path) || top.equals(Optional.of(path)) ? path.own() : path;
+        return directories.contains(path) || top.equals(Optional.of(path)) ? path.asOwnKey() : path;
     }
 
     @Override
@@ -177,6 +177,6 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     }
 
     private long nextRevision() throws EtcdException, InterruptedException {
-        return calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
+        return calls.call(V3Method.RANGE, calls.probeRequest()).etcdIndex().orElse(0) + 1;
     }
 }

@@ -98,19 +98,19 @@ final class GuardedKeys extends ForwardingReads {
     /**
      * Returns the paths whose sibling keys the guard samples for Kubernetes data.
      *
-     * <p>A key that has the same name as a directory (an {@linkplain TreePath#own own key}) gives two paths: one inside
+     * <p>A key that has the same name as a directory (an {@linkplain TreePath#asOwnKey own key}) gives two paths: one inside
      * that directory and one beside it. The first written key always gives both, because it may come from a search, and
      * its directory may never have been listed.
      */
-    private List<TreePath> places(List<Write> writes) {
+    private List<TreePath> affectedPaths(List<Write> writes) {
         List<TreePath> paths = writes.stream()
                 .filter(write -> !(write instanceof Write.DeletePrefix))
                 .map(write -> locate(write.key()))
                 .toList();
         return Stream.of(
                         paths.stream(),
-                        paths.stream().map(TreePath::plain),
-                        paths.stream().limit(1).map(TreePath::own))
+                        paths.stream().map(TreePath::asPlainPath),
+                        paths.stream().limit(1).map(TreePath::asOwnKey))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -121,7 +121,7 @@ final class GuardedKeys extends ForwardingReads {
         }
         try {
             guard.check(
-                    places(writes),
+                    affectedPaths(writes),
                     writes.stream()
                             .filter(Write.DeletePrefix.class::isInstance)
                             .map(Write.DeletePrefix.class::cast)

@@ -61,18 +61,18 @@ public final class KubernetesGuard {
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     private final AtomicBoolean needsSample = new AtomicBoolean(true);
     private final Lock sampling = new ReentrantLock();
-    private final Runnable changed;
+    private final Runnable onChange;
     private volatile boolean hasSeenAll;
 
     /**
      * Creates the guard without sending any requests.
      *
      * @param sampler absent for a keyspace that needs no guard
-     * @param changed called, on any thread, when the state has changed
+     * @param onChange called, on any thread, when the state has changed
      */
-    public KubernetesGuard(Optional<Sampler> sampler, Runnable changed) {
+    public KubernetesGuard(Optional<Sampler> sampler, Runnable onChange) {
         this.sampler = sampler;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     public State state() {
@@ -98,7 +98,7 @@ public final class KubernetesGuard {
     }
 
     /** Discards the sample of the keyspace, because the watch may have missed changes. Does not block. */
-    public void forgetSample() {
+    public void invalidateSample() {
         needsSample.set(true);
     }
 
@@ -212,7 +212,7 @@ public final class KubernetesGuard {
 
     private void change(State from, State to) {
         if (state.compareAndSet(from, to)) {
-            changed.run();
+            onChange.run();
         }
     }
 }

@@ -26,7 +26,7 @@ final class Arguments {
 
     static String key(List<String> arguments) throws CtlException {
         if (arguments.isEmpty()) {
-            throw CtlException.arguments("key required");
+            throw CtlException.badArguments("key required");
         }
         return arguments.getFirst();
     }
@@ -38,10 +38,10 @@ final class Arguments {
         }
         byte[] bytes = in.readNBytes(MAX_VALUE_BYTES + 1);
         if (bytes.length == 0) {
-            throw CtlException.arguments("value required");
+            throw CtlException.badArguments("value required");
         }
         if (bytes.length > MAX_VALUE_BYTES) {
-            throw CtlException.arguments("value too long: members accept at most " + MAX_VALUE_BYTES + " bytes");
+            throw CtlException.badArguments("value too long: members accept at most " + MAX_VALUE_BYTES + " bytes");
         }
         try {
             return StandardCharsets.UTF_8
@@ -49,7 +49,7 @@ final class Arguments {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw CtlException.arguments(
+            throw CtlException.badArguments(
                     "value is not valid UTF-8, so the API could not return it: encode it first, for"
                             + " example with base64");
         }

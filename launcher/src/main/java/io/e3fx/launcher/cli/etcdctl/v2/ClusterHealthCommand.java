@@ -46,7 +46,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.given(session -> {
+        return ctl.runOnGivenEndpoints(session -> {
             List<Member> members;
             try {
                 members = session.client().members().value();

@@ -30,6 +30,8 @@ abstract class CommandGroup implements Callable<Integer> {
 
     /** Runs a subcommand that accepts no arguments. */
     final int withoutArguments(@Nullable List<String> arguments, CtlCommand.Work work) throws InterruptedException {
-        return Arguments.list(arguments).isEmpty() ? ctl.cluster(work) : ctl.usageError("No arguments accepted");
+        return Arguments.list(arguments).isEmpty()
+                ? ctl.runClusterCommand(work)
+                : ctl.usageError("No arguments accepted");
     }
 }

@@ -15,7 +15,7 @@ final class ConditionOptions {
     /** Returns the condition, if any. As in etcdctl, an empty value and index 0 are treated as not set. */
     static Optional<Guard.Matches> condition(@Nullable String prevValue, long prevIndex) throws CtlException {
         if (prevIndex < 0) {
-            throw CtlException.arguments("the index must not be negative: " + prevIndex);
+            throw CtlException.badArguments("the index must not be negative: " + prevIndex);
         }
         Optional<String> value = Optional.ofNullable(prevValue).filter(text -> !text.isEmpty());
         OptionalLong index = prevIndex > 0 ? OptionalLong.of(prevIndex) : OptionalLong.empty();

@@ -54,7 +54,7 @@ final class CtlLsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.existingKey(arguments, session -> {
+        return ctl.runExistingKeyCommand(arguments, session -> {
             List<ReadOption> options = new ArrayList<>();
             if (sort) {
                 options.add(ReadOption.SORTED);
@@ -67,7 +67,7 @@ final class CtlLsCommand implements Callable<Integer> {
             }
             String key = arguments.isEmpty() ? "/" : arguments.getFirst();
             Reply<V2Node> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
-            ctl.output().listing(reply, slash ? Output.Slash.AFTER_DIRECTORIES : Output.Slash.NONE);
+            ctl.output().printListing(reply, slash ? Output.Slash.AFTER_DIRECTORIES : Output.Slash.NONE);
             return CtlExitCode.OK;
         });
     }

@@ -77,7 +77,7 @@ final class CtlMemberCommand extends CommandGroup {
         if (given.size() != 2) {
             return ctl.usageError("Provide a name and a single member peerURL");
         }
-        return ctl.cluster(session -> {
+        return ctl.runClusterCommand(session -> {
             String name = given.getFirst();
             List<URI> urls = PeerUrls.parse(List.of(given.getLast()));
             Member added = session.send(client -> client.membership().add(urls)).value();
@@ -107,7 +107,7 @@ final class CtlMemberCommand extends CommandGroup {
             return ctl.usageError(
                     "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)");
         }
-        return ctl.cluster(session -> {
+        return ctl.runClusterCommand(session -> {
             String id = given.getFirst();
             List<URI> urls = PeerUrls.parse(Arrays.asList(given.getLast().split(",", -1)));
             session.send(client -> client.membership().update(id, urls));
@@ -131,7 +131,7 @@ final class CtlMemberCommand extends CommandGroup {
             return ctl.usageError("Provide a single member ID");
         }
         String id = given.getFirst();
-        return ctl.cluster(session -> {
+        return ctl.runClusterCommand(session -> {
             List<Member> members = session.send(client -> client.members()).value();
             if (members.stream().noneMatch(member -> member.id().equals(id))) {
                 return unknown(id, members);

@@ -66,9 +66,9 @@ final class DirectoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             String key = Arguments.key(arguments);
-            ctl.output().changedDirectory(session.send(client -> switch (kind) {
+            ctl.output().printDirectoryChange(session.send(client -> switch (kind) {
                 case MKDIR -> client.mkdir(key, time.ttl());
                 case SETDIR -> client.setDirectory(key, time.ttl());
                 case UPDATEDIR -> client.updateDirectory(key, time.ttl());

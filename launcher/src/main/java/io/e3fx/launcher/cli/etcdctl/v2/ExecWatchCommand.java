@@ -57,9 +57,9 @@ final class ExecWatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             if (arguments.size() < 2) {
-                throw CtlException.arguments("key and command to exec required");
+                throw CtlException.badArguments("key and command to exec required");
             }
             Watch next = options.watch(arguments.getFirst());
             List<String> program = arguments.subList(1, arguments.size());
@@ -93,7 +93,7 @@ final class ExecWatchCommand implements Callable<Integer> {
             Process process = ctl.console().start(builder);
             var _ = process.onExit().thenRun(permits::release);
         } catch (IOException e) {
-            throw CtlException.arguments("cannot run '" + program.getFirst() + "': " + e.getMessage());
+            throw CtlException.badArguments("cannot run '" + program.getFirst() + "': " + e.getMessage());
         } catch (IllegalArgumentException e) {
             // The value contains a NUL byte, which an environment variable cannot hold.
             permits.release();

@@ -39,7 +39,7 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.existingKey(arguments, session -> {
+        return ctl.runExistingKeyCommand(arguments, session -> {
             String key = Arguments.key(arguments);
             List<ReadOption> options = new ArrayList<>();
             if (sort) {
@@ -53,7 +53,7 @@ final class GetCommand implements Callable<Integer> {
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;
             }
-            ctl.output().read(reply);
+            ctl.output().printNode(reply);
             return CtlExitCode.OK;
         });
     }

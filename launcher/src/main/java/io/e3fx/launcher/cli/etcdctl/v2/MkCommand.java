@@ -39,11 +39,11 @@ final class MkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
             ctl.output()
-                    .changed(session.send(client -> inOrder
+                    .printChange(session.send(client -> inOrder
                             ? client.createInOrder(key, value, time.ttl())
                             : client.create(key, value, time.ttl())));
             return CtlExitCode.OK;

@@ -59,10 +59,10 @@ final class RmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.existingKey(arguments, session -> {
+        return ctl.runExistingKeyCommand(arguments, session -> {
             String key = Arguments.key(arguments);
             Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
-            ctl.output().changedKey(session.send(client -> remove(client, key, condition)));
+            ctl.output().printKeyChange(session.send(client -> remove(client, key, condition)));
             return CtlExitCode.OK;
         });
     }

@@ -26,9 +26,9 @@ final class RmdirCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             String key = Arguments.key(arguments);
-            ctl.output().changedKey(session.send(client -> client.deleteDirectory(key)));
+            ctl.output().printKeyChange(session.send(client -> client.deleteDirectory(key)));
             return CtlExitCode.OK;
         });
     }

@@ -48,11 +48,11 @@ final class RoleCommand extends CommandGroup {
 
         String path() throws CtlException {
             if (path == null || path.isEmpty()) {
-                throw CtlException.arguments("No path specified; please use `--path`");
+                throw CtlException.badArguments("No path specified; please use `--path`");
             }
             String canonical = canonical(path);
             if (!canonical.equals(path)) {
-                throw CtlException.arguments("Not canonical path; please use `--path=" + canonical + "`");
+                throw CtlException.badArguments("Not canonical path; please use `--path=" + canonical + "`");
             }
             return path;
         }
@@ -69,7 +69,7 @@ final class RoleCommand extends CommandGroup {
                 given.add(Access.READ_WRITE);
             }
             if (given.size() != 1) {
-                throw CtlException.arguments("Please specify exactly one of --read, --write or --readwrite");
+                throw CtlException.badArguments("Please specify exactly one of --read, --write or --readwrite");
             }
             return given.getFirst();
         }
@@ -95,7 +95,7 @@ final class RoleCommand extends CommandGroup {
 
     @FunctionalInterface
     private interface Change {
-        Reply<AuthRole> of(AuthClient auth, String name, Access access, List<String> paths)
+        Reply<AuthRole> apply(AuthClient auth, String name, Access access, List<String> paths)
                 throws EtcdException, InterruptedException;
     }
 
@@ -110,7 +110,7 @@ final class RoleCommand extends CommandGroup {
                 return ctl.fail("Role " + name + " already exists");
             }
             session.send(client -> client.auth().createRole(name));
-            return ctl.done("Role " + name + " created");
+            return ctl.succeed("Role " + name + " created");
         });
     }
 
@@ -118,11 +118,11 @@ final class RoleCommand extends CommandGroup {
     int get(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             AuthRole role = session.send(client -> client.auth().role(name)).value();
-            ctl.done("Role: " + role.name());
-            ctl.done("KV Read:");
-            role.read().forEach(path -> ctl.done("\t" + path));
-            ctl.done("KV Write:");
-            role.write().forEach(path -> ctl.done("\t" + path));
+            ctl.succeed("Role: " + role.name());
+            ctl.succeed("KV Read:");
+            role.read().forEach(path -> ctl.succeed("\t" + path));
+            ctl.succeed("KV Write:");
+            role.write().forEach(path -> ctl.succeed("\t" + path));
             return CtlExitCode.OK;
         });
     }
@@ -131,7 +131,7 @@ final class RoleCommand extends CommandGroup {
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         return withoutArguments(arguments, session -> {
             for (AuthRole role : session.send(client -> client.auth().roles()).value()) {
-                ctl.done(role.name());
+                ctl.succeed(role.name());
             }
             return CtlExitCode.OK;
         });
@@ -141,7 +141,7 @@ final class RoleCommand extends CommandGroup {
     int remove(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             session.send(client -> client.auth().removeRole(name));
-            return ctl.done("Role " + name + " removed");
+            return ctl.succeed("Role " + name + " removed");
         });
     }
 
@@ -165,8 +165,8 @@ final class RoleCommand extends CommandGroup {
             return ctl.usageError(e.problem());
         }
         return withName(argument, (session, name) -> {
-            session.send(client -> change.of(client.auth(), name, access, List.of(path)));
-            return ctl.done("Role " + name + " updated");
+            session.send(client -> change.apply(client.auth(), name, access, List.of(path)));
+            return ctl.succeed("Role " + name + " updated");
         });
     }
 
@@ -181,6 +181,6 @@ final class RoleCommand extends CommandGroup {
     }
 
     private int withName(NameArgument argument, CtlCommand.NamedWork work) throws InterruptedException {
-        return ctl.named(argument.words(), "Please provide a role name", work);
+        return ctl.runWithName(argument.words(), "Please provide a role name", work);
     }
 }

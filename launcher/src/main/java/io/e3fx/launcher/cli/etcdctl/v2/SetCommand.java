@@ -53,12 +53,12 @@ final class SetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
             Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output()
-                    .changed(session.send(client -> condition.isPresent()
+                    .printChange(session.send(client -> condition.isPresent()
                             ? client.compareAndSwap(key, value, condition.get(), time.ttl())
                             : client.set(key, value, time.ttl())));
             return CtlExitCode.OK;

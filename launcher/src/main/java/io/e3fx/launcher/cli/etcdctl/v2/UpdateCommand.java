@@ -34,10 +34,10 @@ final class UpdateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.existingKey(arguments, session -> {
+        return ctl.runExistingKeyCommand(arguments, session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
-            ctl.output().changed(session.send(client -> client.update(key, value, time.ttl())));
+            ctl.output().printChange(session.send(client -> client.update(key, value, time.ttl())));
             return CtlExitCode.OK;
         });
     }

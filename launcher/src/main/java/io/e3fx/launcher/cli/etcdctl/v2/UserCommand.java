@@ -41,7 +41,7 @@ final class UserCommand extends CommandGroup {
 
     @FunctionalInterface
     private interface Change {
-        Reply<User> of(AuthClient auth, String name, List<String> roles) throws EtcdException, InterruptedException;
+        Reply<User> apply(AuthClient auth, String name, List<String> roles) throws EtcdException, InterruptedException;
     }
 
     UserCommand(CtlCommand ctl) {
@@ -63,13 +63,13 @@ final class UserCommand extends CommandGroup {
                     @Nullable
                     List<String> arguments)
             throws InterruptedException {
-        return ctl.named(Arguments.list(arguments), NO_NAME, (session, text) -> {
+        return ctl.runWithName(Arguments.list(arguments), NO_NAME, (session, text) -> {
             if (text.isEmpty() || text.startsWith(":")) {
-                throw CtlException.arguments("the user name must not be empty");
+                throw CtlException.badArguments("the user name must not be empty");
             }
             Credentials user = ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
             session.send(client -> client.auth().putUser(user.user(), user.password()));
-            return ctl.done("User " + user.user() + " created");
+            return ctl.succeed("User " + user.user() + " created");
         });
     }
 
@@ -77,9 +77,9 @@ final class UserCommand extends CommandGroup {
     int get(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             User user = session.send(client -> client.auth().user(name)).value();
-            ctl.done("User: " + user.name());
+            ctl.succeed("User: " + user.name());
             // etcdctl prints one extra leading space per role.
-            return ctl.done("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
+            return ctl.succeed("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
         });
     }
 
@@ -87,7 +87,7 @@ final class UserCommand extends CommandGroup {
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         return withoutArguments(arguments, session -> {
             for (User user : session.send(client -> client.auth().users()).value()) {
-                ctl.done(user.name());
+                ctl.succeed(user.name());
             }
             return CtlExitCode.OK;
         });
@@ -97,7 +97,7 @@ final class UserCommand extends CommandGroup {
     int remove(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             session.send(client -> client.auth().removeUser(name));
-            return ctl.done("User " + name + " removed");
+            return ctl.succeed("User " + name + " removed");
         });
     }
 
@@ -120,7 +120,7 @@ final class UserCommand extends CommandGroup {
                 return ctl.fail("auth: User " + name + " does not exist.");
             }
             session.send(client -> client.auth().putUser(name, password));
-            return ctl.done("Password updated");
+            return ctl.succeed("Password updated");
         });
     }
 
@@ -129,12 +129,12 @@ final class UserCommand extends CommandGroup {
             return ctl.usageError("No roles specified; please use `--roles`");
         }
         return withName(argument, (session, name) -> {
-            session.send(client -> change.of(client.auth(), name, roles.names));
-            return ctl.done("User " + name + " updated");
+            session.send(client -> change.apply(client.auth(), name, roles.names));
+            return ctl.succeed("User " + name + " updated");
         });
     }
 
     private int withName(NameArgument argument, CtlCommand.NamedWork work) throws InterruptedException {
-        return ctl.named(argument.words(), NO_NAME, work);
+        return ctl.runWithName(argument.words(), NO_NAME, work);
     }
 }

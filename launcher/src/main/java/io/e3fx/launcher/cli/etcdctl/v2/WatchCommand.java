@@ -49,7 +49,7 @@ final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.runKeyCommand(session -> {
             String key = Arguments.key(arguments);
             Watch next = options.watch(key);
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
@@ -74,6 +74,6 @@ final class WatchCommand implements Callable<Integer> {
             V2Response event = reply.value();
             ctl.console().out().println("[" + event.action().wireName() + "] " + Output.key(event.node()));
         }
-        ctl.output().changed(reply);
+        ctl.output().printChange(reply);
     }
 }

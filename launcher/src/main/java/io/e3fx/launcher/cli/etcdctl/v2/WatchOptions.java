@@ -27,7 +27,7 @@ final class WatchOptions {
 
     Watch watch(String key) throws CtlException {
         if (afterIndex < 0) {
-            throw CtlException.arguments("the index must not be negative: " + afterIndex);
+            throw CtlException.badArguments("the index must not be negative: " + afterIndex);
         }
         Watch watch = recursive ? Watch.subtree(TreePath.of(key)) : Watch.key(TreePath.of(key));
         return afterIndex == 0 ? watch : watch.from(afterIndex + 1);

@@ -272,7 +272,7 @@ public final class CtlV3 {
         ctl.setExpandAtFiles(false);
         ctl.setOverwrittenOptionsAllowed(true);
         ctl.setExecutionStrategy(this::execute);
-        ctl.setParameterExceptionHandler((problem, _) -> explain(problem));
+        ctl.setParameterExceptionHandler((problem, _) -> reportUsageError(problem));
     }
 
     private static CommandLine group(CommandLine parent, String name, String description) {
@@ -361,7 +361,7 @@ public final class CtlV3 {
         return status;
     }
 
-    private int explain(ParameterException problem) {
+    private int reportUsageError(ParameterException problem) {
         String name = problem.getCommandLine().getCommandSpec().qualifiedName();
         String message = String.valueOf(problem.getMessage());
         if (problem instanceof UnmatchedArgumentException unmatched) {

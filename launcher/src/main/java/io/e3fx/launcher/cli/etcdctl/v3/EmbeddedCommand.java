@@ -92,7 +92,7 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
                     arguments.parsed().commandSpec().qualifiedName().replace("e3fx etcdctl ", ""),
                     method,
                     request,
-                    arguments.given(V3Flag.ENDPOINTS).orElse(""),
+                    arguments.explicitValue(V3Flag.ENDPOINTS).orElse(""),
                     has(V3Flag.USER) || has(V3Flag.CERT) || has(V3Flag.CACERT),
                     has(V3Flag.PASSWORD) || arguments.text(V3Flag.USER).contains(":"),
                     in.available() > 0));
@@ -100,7 +100,7 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
         }
 
         private boolean has(V3Flag flag) {
-            return arguments.given(flag).isPresent();
+            return arguments.explicitValue(flag).isPresent();
         }
     }
 }

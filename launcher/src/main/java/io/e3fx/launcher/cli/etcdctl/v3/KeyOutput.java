@@ -22,18 +22,19 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
 
     static KeyOutput of(V3Session session) {
         V3Arguments arguments = session.arguments();
-        return new KeyOutput(session.output(), arguments.is(V3Flag.HEX), arguments.is(V3Flag.PRINT_VALUE_ONLY));
+        return new KeyOutput(
+                session.output(), arguments.isEnabled(V3Flag.HEX), arguments.isEnabled(V3Flag.PRINT_VALUE_ONLY));
     }
 
     void put(PutResponse response) throws V3CommandException {
-        output.done(response, "OK");
+        output.printResult(response, "OK");
         if (output.format() != V3Output.Format.JSON && response.hasPrevKv()) {
             pair(response.getPrevKv(), "Prev");
         }
     }
 
     void delete(DeleteRangeResponse response) throws V3CommandException {
-        output.done(response, Long.toString(response.getDeleted()));
+        output.printResult(response, Long.toString(response.getDeleted()));
         if (output.format() == V3Output.Format.FIELDS) {
             output.field("Deleted", response.getDeleted());
         }
@@ -57,7 +58,7 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
     }
 
     void transaction(TxnResponse response) throws V3CommandException {
-        output.done(response, response.getSucceeded() ? "SUCCESS" : "FAILURE");
+        output.printResult(response, response.getSucceeded() ? "SUCCESS" : "FAILURE");
         if (output.format() == V3Output.Format.JSON) {
             return;
         }

@@ -13,9 +13,9 @@ import picocli.CommandLine.ParseResult;
  * The arguments, flags and environment variables of a command. Immutable.
  *
  * @param parsed the arguments of the subcommand
- * @param before the global flags that precede the subcommand's name
+ * @param globalOptions the global flags that precede the subcommand's name
  */
-record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> environment) {
+record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, String> environment) {
 
     /** A key range in etcd's encoding: an empty end selects only the key, and a zero byte means no upper bound. */
     record Range(ByteString key, ByteString end) {}
@@ -24,7 +24,7 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
     static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     /** Returns the positional arguments. */
-    List<String> words() {
+    List<String> positionals() {
         return parsed.matchedPositionalValue(0, List.of());
     }
 
@@ -33,43 +33,43 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
      *
      * @throws V3CommandException otherwise, with {@code problem} as its message
      */
-    List<String> words(int count, String problem) throws V3CommandException {
-        if (words().size() != count) {
-            throw V3CommandException.arguments(problem);
+    List<String> positionals(int count, String problem) throws V3CommandException {
+        if (positionals().size() != count) {
+            throw V3CommandException.badArguments(problem);
         }
-        return words();
+        return positionals();
     }
 
-    boolean is(V3Flag flag) {
+    boolean isEnabled(V3Flag flag) {
         return Boolean.parseBoolean(text(flag));
     }
 
     /** Returns the value of a boolean flag, or the given default if the flag is not on the command line. */
-    boolean isOr(V3Flag flag, boolean fallback) {
-        return typed(flag).map(Boolean::parseBoolean).orElse(fallback);
+    boolean isEnabledOrDefault(V3Flag flag, boolean fallback) {
+        return commandLineValue(flag).map(Boolean::parseBoolean).orElse(fallback);
     }
 
     long number(V3Flag flag) {
         return new GoTypes.Int().convert(text(flag));
     }
 
-    Duration time(V3Flag flag) {
+    Duration duration(V3Flag flag) {
         return new GoTypes.Time().convert(text(flag));
     }
 
     /** Returns the flag's value from the command line, else from the environment, else its default. */
     String text(V3Flag flag) {
-        return given(flag).orElse(flag.defaultValue());
+        return explicitValue(flag).orElse(flag.defaultValue());
     }
 
-    Optional<String> given(V3Flag flag) {
-        return typed(flag)
+    Optional<String> explicitValue(V3Flag flag) {
+        return commandLineValue(flag)
                 .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
                         .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()));
     }
 
-    private Optional<String> typed(V3Flag flag) {
-        return Stream.of(parsed, before)
+    private Optional<String> commandLineValue(V3Flag flag) {
+        return Stream.of(parsed, globalOptions)
                 .filter(part -> part.hasMatchedOption(flag.option()))
                 .map(part -> part.matchedOptionValue(flag.option(), (Object) "").toString())
                 .findFirst();
@@ -82,15 +82,15 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
      */
     Range range(List<String> words) throws V3CommandException {
         ByteString key = ByteString.copyFromUtf8(words.getFirst());
-        boolean isPrefix = is(V3Flag.PREFIX);
-        boolean isOpen = is(V3Flag.FROM_KEY);
+        boolean isPrefix = isEnabled(V3Flag.PREFIX);
+        boolean isOpen = isEnabled(V3Flag.FROM_KEY);
         if (isPrefix && isOpen) {
-            throw V3CommandException.arguments(
+            throw V3CommandException.badArguments(
                     "`--prefix` and `--from-key` cannot be set at the same time, choose one");
         }
         if (words.size() > 1) {
             if (isPrefix || isOpen) {
-                throw V3CommandException.arguments(
+                throw V3CommandException.badArguments(
                         "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
             }
             return new Range(key, ByteString.copyFromUtf8(words.get(1)));

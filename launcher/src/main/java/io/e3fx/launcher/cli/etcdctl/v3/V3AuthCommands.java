@@ -47,7 +47,7 @@ final class V3AuthCommands {
 
     /** Enables auth, first creating and granting the required root role if the root user lacks it. */
     static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        session.arguments().words(0, "auth enable command does not accept any arguments");
+        session.arguments().positionals(0, "auth enable command does not accept any arguments");
         try {
             session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         } catch (RejectedException e) {
@@ -64,16 +64,16 @@ final class V3AuthCommands {
     }
 
     static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        session.arguments().words(0, "auth disable command does not accept any arguments");
+        session.arguments().positionals(0, "auth disable command does not accept any arguments");
         session.send(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
         session.output().line("Authentication Disabled");
     }
 
     static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        session.arguments().words(0, "auth status command does not accept any arguments");
+        session.arguments().positionals(0, "auth status command does not accept any arguments");
         AuthStatusResponse response = session.send(V3Method.AUTH_STATUS, AuthStatusRequest.newBuilder());
         session.output()
-                .doneWithoutFields(
+                .printResultWithoutFields(
                         response,
                         "Authentication Status: %s\nAuthRevision: %s"
                                 .formatted(response.getEnabled(), response.getAuthRevision()));
@@ -82,38 +82,38 @@ final class V3AuthCommands {
     static void addUser(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         V3Arguments arguments = session.arguments();
         String name = arguments
-                .words(1, "user add command requires user name as its argument")
+                .positionals(1, "user add command requires user name as its argument")
                 .getFirst();
         String password = arguments.text(V3Flag.NEW_USER_PASSWORD);
         AuthUserAddRequest.Builder request = AuthUserAddRequest.newBuilder();
-        if (arguments.is(V3Flag.NO_PASSWORD)) {
+        if (arguments.isEnabled(V3Flag.NO_PASSWORD)) {
             request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
         } else if (password.isEmpty()) {
             int colon = name.indexOf(':');
             if (colon == 0) {
-                throw V3CommandException.arguments("empty user name is not allowed");
+                throw V3CommandException.badArguments("empty user name is not allowed");
             }
             password = colon < 0 ? newPassword(name, session) : name.substring(colon + 1);
             name = colon < 0 ? name : name.substring(0, colon);
         }
         Message response = session.send(V3Method.ADD_USER, request.setName(name).setPassword(password));
-        session.output().done(response, "User " + name + " created");
+        session.output().printResult(response, "User " + name + " created");
     }
 
     static void changePassword(V3Session session)
             throws EtcdException, V3CommandException, IOException, InterruptedException {
         String name = session.arguments()
-                .words(1, "user passwd command requires user name as its argument")
+                .positionals(1, "user passwd command requires user name as its argument")
                 .getFirst();
         Message response = session.send(
                 V3Method.CHANGE_PASSWORD,
                 AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
-        session.output().done(response, "Password updated");
+        session.output().printResult(response, "Password updated");
     }
 
     /** Prompts for the password twice. With {@code --interactive=false}, reads the first word of standard input. */
     private static String newPassword(String name, V3Session session) throws V3CommandException, IOException {
-        if (!session.arguments().isOr(V3Flag.INTERACTIVE, true)) {
+        if (!session.arguments().isEnabledOrDefault(V3Flag.INTERACTIVE, true)) {
             String line = new BufferedReader(
                             new InputStreamReader(session.console().in(), StandardCharsets.UTF_8))
                     .readLine();
@@ -121,11 +121,11 @@ final class V3AuthCommands {
         }
         String password = session.console().readPassword("Password of " + name + ": ");
         if (password.isEmpty()) {
-            throw V3CommandException.arguments("empty password");
+            throw V3CommandException.badArguments("empty password");
         }
         String again = session.console().readPassword("Type password of " + name + " again for confirmation: ");
         if (!again.equals(password)) {
-            throw V3CommandException.arguments("given passwords are different");
+            throw V3CommandException.badArguments("given passwords are different");
         }
         return password;
     }
@@ -134,7 +134,7 @@ final class V3AuthCommands {
         String name = name(session, "user delete command requires user name as its argument");
         Message response = session.send(
                 V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
-        session.output().done(response, "User " + name + " deleted");
+        session.output().printResult(response, "User " + name + " deleted");
     }
 
     static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -143,20 +143,20 @@ final class V3AuthCommands {
                 session.send(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
         List<String> roles = response.getRolesList();
         V3Output output = session.output();
-        if (!session.arguments().is(V3Flag.DETAIL)) {
+        if (!session.arguments().isEnabled(V3Flag.DETAIL)) {
             String list = roles.isEmpty() ? "" : " " + String.join(" ", roles);
-            output.doneWithoutFields(response, "User: " + name + "\nRoles:" + list);
+            output.printResultWithoutFields(response, "User: " + name + "\nRoles:" + list);
             return;
         }
         output.line("User: " + name);
         for (String role : roles) {
             output.line("");
-            role(role, session);
+            printRole(role, session);
         }
     }
 
     static void listUsers(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        session.arguments().words(0, "user list command requires no arguments");
+        session.arguments().positionals(0, "user list command requires no arguments");
         AuthUserListResponse response = session.send(V3Method.USERS, AuthUserListRequest.newBuilder());
         switch (session.output().format()) {
             case SIMPLE -> response.getUsersList().forEach(session.output()::line);
@@ -166,39 +166,39 @@ final class V3AuthCommands {
     }
 
     static void grantRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        List<String> words =
-                session.arguments().words(2, "user grant command requires user name and role name as its argument");
+        List<String> words = session.arguments()
+                .positionals(2, "user grant command requires user name and role name as its argument");
         Message response = session.send(
                 V3Method.GRANT_ROLE,
                 AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
-        session.output().done(response, "Role " + words.get(1) + " is granted to user " + words.get(0));
+        session.output().printResult(response, "Role " + words.get(1) + " is granted to user " + words.get(0));
     }
 
     static void revokeRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
-                session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
+                session.arguments().positionals(2, "user revoke-role requires user name and role name as its argument");
         Message response = session.send(
                 V3Method.REVOKE_ROLE,
                 AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
-        session.output().done(response, "Role " + words.get(1) + " is revoked from user " + words.get(0));
+        session.output().printResult(response, "Role " + words.get(1) + " is revoked from user " + words.get(0));
     }
 
     static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role add command requires role name as its argument");
         Message response =
                 session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
-        session.output().done(response, "Role " + name + " created");
+        session.output().printResult(response, "Role " + name + " created");
     }
 
     static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role delete command requires role name as its argument");
         Message response = session.send(
                 V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
-        session.output().done(response, "Role " + name + " deleted");
+        session.output().printResult(response, "Role " + name + " deleted");
     }
 
     static void listRoles(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        session.arguments().words(0, "role list command requires no arguments");
+        session.arguments().positionals(0, "role list command requires no arguments");
         AuthRoleListResponse response = session.send(V3Method.ROLES, AuthRoleListRequest.newBuilder());
         List<String> roles = response.getRolesList();
         V3Output output = session.output();
@@ -216,10 +216,10 @@ final class V3AuthCommands {
     }
 
     static void getRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        role(name(session, "role get command requires role name as its argument"), session);
+        printRole(name(session, "role get command requires role name as its argument"), session);
     }
 
-    private static void role(String name, V3Session session)
+    private static void printRole(String name, V3Session session)
             throws EtcdException, V3CommandException, InterruptedException {
         AuthRoleGetResponse response =
                 session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
@@ -229,9 +229,9 @@ final class V3AuthCommands {
             case SIMPLE -> {
                 output.line("Role " + name);
                 output.line("KV Read:");
-                ranges(permissions, Permission.Type.WRITE, output);
+                printRanges(permissions, Permission.Type.WRITE, output);
                 output.line("KV Write:");
-                ranges(permissions, Permission.Type.READ, output);
+                printRanges(permissions, Permission.Type.READ, output);
             }
             case FIELDS -> {
                 output.header(response.getHeader());
@@ -247,7 +247,7 @@ final class V3AuthCommands {
     }
 
     /** Prints the ranges of all permissions except those of the given type. */
-    private static void ranges(List<Permission> permissions, Permission.Type excluded, V3Output output) {
+    private static void printRanges(List<Permission> permissions, Permission.Type excluded, V3Output output) {
         permissions.stream()
                 .filter(permission -> permission.getPermType() != excluded)
                 .map(V3AuthCommands::range)
@@ -269,14 +269,14 @@ final class V3AuthCommands {
     }
 
     static void grantPermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        List<String> words = session.arguments().words();
+        List<String> words = session.arguments().positionals();
         if (words.size() < 3) {
-            throw V3CommandException.arguments(
+            throw V3CommandException.badArguments(
                     "role grant command requires role name, permission type, and key [endkey] as its argument");
         }
         String type = words.get(1).toUpperCase(Locale.ROOT);
         if (!PERMISSIONS.contains(type)) {
-            throw V3CommandException.arguments("invalid permission type: " + words.get(1));
+            throw V3CommandException.badArguments("invalid permission type: " + words.get(1));
         }
         V3Arguments.Range range = session.arguments().range(words.subList(2, words.size()));
         Permission.Builder permission = Permission.newBuilder()
@@ -288,13 +288,13 @@ final class V3AuthCommands {
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(words.getFirst())
                         .setPerm(permission));
-        session.output().done(response, "Role " + words.getFirst() + " updated");
+        session.output().printResult(response, "Role " + words.getFirst() + " updated");
     }
 
     static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        List<String> words = session.arguments().words();
+        List<String> words = session.arguments().positionals();
         if (words.size() < 2) {
-            throw V3CommandException.arguments(
+            throw V3CommandException.badArguments(
                     "role revoke-permission command requires role name and key [endkey] as its argument");
         }
         V3Arguments.Range range = session.arguments().range(words.subList(1, words.size()));
@@ -305,10 +305,10 @@ final class V3AuthCommands {
                         .setKey(range.key())
                         .setRangeEnd(range.end()));
         String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
-        session.output().done(response, "Permission of " + what + " is revoked from role " + words.getFirst());
+        session.output().printResult(response, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 
     private static String name(V3Session session, String problem) throws V3CommandException {
-        return session.arguments().words(1, problem).getFirst();
+        return session.arguments().positionals(1, problem).getFirst();
     }
 }

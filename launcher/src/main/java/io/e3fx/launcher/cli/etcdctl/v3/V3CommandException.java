@@ -20,7 +20,7 @@ final class V3CommandException extends Exception {
         this.status = status;
     }
 
-    static V3CommandException arguments(String problem) {
+    static V3CommandException badArguments(String problem) {
         return new V3CommandException(BAD_ARGUMENTS, problem);
     }
 

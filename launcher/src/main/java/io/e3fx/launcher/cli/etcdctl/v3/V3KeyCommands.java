@@ -33,10 +33,10 @@ final class V3KeyCommands {
     static void put(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         V3Arguments arguments = session.arguments();
         PutRequest.Builder request = put(arguments);
-        if (!request.getIgnoreValue() && arguments.words().size() < 2) {
+        if (!request.getIgnoreValue() && arguments.positionals().size() < 2) {
             byte[] value = session.console().in().readAllBytes();
             if (value.length == 0) {
-                throw V3CommandException.arguments(NO_VALUE);
+                throw V3CommandException.badArguments(NO_VALUE);
             }
             request.setValue(ByteString.copyFrom(value));
         }
@@ -46,60 +46,60 @@ final class V3KeyCommands {
     /** Builds a put request for a transaction, where the value cannot come from standard input. */
     static PutRequest.Builder putWithValue(V3Arguments arguments) throws V3CommandException {
         PutRequest.Builder request = put(arguments);
-        if (!request.getIgnoreValue() && arguments.words().size() < 2) {
-            throw V3CommandException.arguments(NO_VALUE);
+        if (!request.getIgnoreValue() && arguments.positionals().size() < 2) {
+            throw V3CommandException.badArguments(NO_VALUE);
         }
         return request;
     }
 
     /** Builds a put request. The value is empty if the arguments have none. */
     private static PutRequest.Builder put(V3Arguments arguments) throws V3CommandException {
-        List<String> words = arguments.words();
+        List<String> words = arguments.positionals();
         if (words.isEmpty()) {
-            throw V3CommandException.arguments(NO_VALUE);
+            throw V3CommandException.badArguments(NO_VALUE);
         }
-        if (arguments.is(V3Flag.IGNORE_VALUE) && words.size() > 1) {
-            throw V3CommandException.arguments("put command needs only 1 argument when 'ignore-value' is set");
+        if (arguments.isEnabled(V3Flag.IGNORE_VALUE) && words.size() > 1) {
+            throw V3CommandException.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
         return PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(words.getFirst()))
                 .setValue(ByteString.copyFromUtf8(words.size() > 1 ? words.get(1) : ""))
                 .setLease(V3LeaseCommands.id(arguments.text(V3Flag.LEASE), "bad lease ID (%s), expecting ID in Hex"))
-                .setPrevKv(arguments.is(V3Flag.PREV_KV))
-                .setIgnoreValue(arguments.is(V3Flag.IGNORE_VALUE))
-                .setIgnoreLease(arguments.is(V3Flag.IGNORE_LEASE));
+                .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV))
+                .setIgnoreValue(arguments.isEnabled(V3Flag.IGNORE_VALUE))
+                .setIgnoreLease(arguments.isEnabled(V3Flag.IGNORE_LEASE));
     }
 
     static void get(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         RangeRequest.Builder request = get(arguments);
         V3Output output = session.output();
-        if (arguments.is(V3Flag.COUNT_ONLY) && output.isSimple()) {
-            throw V3CommandException.arguments("--count-only is only for `--write-out=fields` and json");
+        if (arguments.isEnabled(V3Flag.COUNT_ONLY) && output.isSimple()) {
+            throw V3CommandException.badArguments("--count-only is only for `--write-out=fields` and json");
         }
         RangeResponse response = session.send(V3Method.RANGE, request);
-        if (arguments.is(V3Flag.PRINT_VALUE_ONLY) && !output.isSimple()) {
-            throw V3CommandException.arguments("print-value-only is only for `--write-out=simple`");
+        if (arguments.isEnabled(V3Flag.PRINT_VALUE_ONLY) && !output.isSimple()) {
+            throw V3CommandException.badArguments("print-value-only is only for `--write-out=simple`");
         }
         KeyOutput.of(session).range(response);
     }
 
     static RangeRequest.Builder get(V3Arguments arguments) throws V3CommandException {
-        if (arguments.words().isEmpty()) {
-            throw V3CommandException.arguments(
+        if (arguments.positionals().isEmpty()) {
+            throw V3CommandException.badArguments(
                     "get command needs one argument as key and an optional argument as range_end");
         }
-        V3Arguments.Range range = arguments.range(arguments.words());
+        V3Arguments.Range range = arguments.range(arguments.positionals());
         String consistency = arguments.text(V3Flag.CONSISTENCY);
         if (!consistency.equals("s") && !consistency.equals("l")) {
-            throw unknown("unknown consistency flag " + '"' + consistency + '"');
+            throw notSupported("unknown consistency flag " + '"' + consistency + '"');
         }
         return sorted(arguments)
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .setSerializable(consistency.equals("s"))
-                .setKeysOnly(arguments.is(V3Flag.KEYS_ONLY))
-                .setCountOnly(arguments.is(V3Flag.COUNT_ONLY))
+                .setKeysOnly(arguments.isEnabled(V3Flag.KEYS_ONLY))
+                .setCountOnly(arguments.isEnabled(V3Flag.COUNT_ONLY))
                 .setLimit(arguments.number(V3Flag.LIMIT))
                 .setRevision(Math.max(0, arguments.number(V3Flag.REV)));
     }
@@ -108,19 +108,19 @@ final class V3KeyCommands {
         String sortBy = arguments.text(V3Flag.SORT_BY);
         SortTarget target = SORT_TARGETS.get(sortBy.toUpperCase(Locale.ROOT));
         if (target == null) {
-            throw unknown("bad sort target " + sortBy);
+            throw notSupported("bad sort target " + sortBy);
         }
         SortOrder order = switch (arguments.text(V3Flag.ORDER).toUpperCase(Locale.ROOT)) {
             // Ascending key order is the server's default, so do not request it. etcd's client does the same.
             case "ASCEND" -> target == SortTarget.KEY ? SortOrder.NONE : SortOrder.ASCEND;
             case "DESCEND" -> SortOrder.DESCEND;
             case "" -> SortOrder.NONE;
-            default -> throw unknown("bad sort order " + arguments.text(V3Flag.ORDER));
+            default -> throw notSupported("bad sort order " + arguments.text(V3Flag.ORDER));
         };
         return RangeRequest.newBuilder().setSortTarget(target).setSortOrder(order);
     }
 
-    private static V3CommandException unknown(String problem) {
+    private static V3CommandException notSupported(String problem) {
         return new V3CommandException(V3CommandException.NOT_SUPPORTED, problem);
     }
 
@@ -129,21 +129,21 @@ final class V3KeyCommands {
     }
 
     static DeleteRangeRequest.Builder delete(V3Arguments arguments) throws V3CommandException {
-        if (arguments.words().isEmpty() || arguments.words().size() > 2) {
-            throw V3CommandException.arguments(
+        if (arguments.positionals().isEmpty() || arguments.positionals().size() > 2) {
+            throw V3CommandException.badArguments(
                     "del command needs one argument as key and an optional argument as range_end");
         }
-        V3Arguments.Range range = arguments.range(arguments.words());
+        V3Arguments.Range range = arguments.range(arguments.positionals());
         return DeleteRangeRequest.newBuilder()
                 .setKey(range.key())
                 .setRangeEnd(range.end())
-                .setPrevKv(arguments.is(V3Flag.PREV_KV));
+                .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV));
     }
 
     static void compact(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         String revision =
-                arguments.words(1, "compaction command needs 1 argument").getFirst();
+                arguments.positionals(1, "compaction command needs 1 argument").getFirst();
         if (!revision.matches("-?[0-9]{1,18}")) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
@@ -152,7 +152,7 @@ final class V3KeyCommands {
                 V3Method.COMPACT,
                 CompactionRequest.newBuilder()
                         .setRevision(Long.parseLong(revision))
-                        .setPhysical(arguments.is(V3Flag.PHYSICAL)));
+                        .setPhysical(arguments.isEnabled(V3Flag.PHYSICAL)));
         session.output().line("compacted revision " + Long.parseLong(revision));
     }
 }

@@ -44,20 +44,20 @@ final class V3LeaseCommands {
         try {
             return Long.parseLong(text, 16);
         } catch (NumberFormatException _) {
-            throw V3CommandException.arguments(String.format(problem, syntax("ParseInt", text)));
+            throw V3CommandException.badArguments(String.format(problem, syntaxError("ParseInt", text)));
         }
     }
 
-    static String syntax(String function, String text) {
+    static String syntaxError(String function, String text) {
         return "strconv." + function + ": parsing \"" + text + "\": invalid syntax";
     }
 
     static void grant(V3Session session) throws V3CommandException, InterruptedException {
         String ttl = session.arguments()
-                .words(1, "lease grant command needs TTL argument")
+                .positionals(1, "lease grant command needs TTL argument")
                 .getFirst();
         if (!ttl.matches("-?[0-9]{1,18}")) {
-            throw V3CommandException.arguments("bad TTL (" + syntax("ParseInt", ttl) + ")");
+            throw V3CommandException.badArguments("bad TTL (" + syntaxError("ParseInt", ttl) + ")");
         }
         LeaseGrantResponse response;
         try {
@@ -81,7 +81,7 @@ final class V3LeaseCommands {
         try {
             LeaseRevokeResponse response = session.send(
                     V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
-            session.output().done(response, "lease " + hex(id) + " revoked");
+            session.output().printResult(response, "lease " + hex(id) + " revoked");
         } catch (EtcdException e) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "failed to revoke lease (" + V3Session.problem(e) + ")");
@@ -90,7 +90,7 @@ final class V3LeaseCommands {
 
     static void timeToLive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease timetolive command needs lease ID as argument");
-        boolean hasKeys = session.arguments().is(V3Flag.KEYS);
+        boolean hasKeys = session.arguments().isEnabled(V3Flag.KEYS);
         LeaseTimeToLiveResponse response = send(
                 session,
                 V3Method.TIME_TO_LIVE,
@@ -155,9 +155,9 @@ final class V3LeaseCommands {
      */
     static void keepAlive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
-        boolean isOnce = session.arguments().is(V3Flag.ONCE);
+        boolean isOnce = session.arguments().isEnabled(V3Flag.ONCE);
         while (true) {
-            LeaseKeepAliveResponse response = renewed(session, id);
+            LeaseKeepAliveResponse response = keepAliveOnce(session, id);
             long ttl = response.getTTL();
             if (ttl <= 0) {
                 if (isOnce) {
@@ -180,7 +180,7 @@ final class V3LeaseCommands {
         }
     }
 
-    private static LeaseKeepAliveResponse renewed(V3Session session, long id)
+    private static LeaseKeepAliveResponse keepAliveOnce(V3Session session, long id)
             throws V3CommandException, InterruptedException {
         try (V3Stream<LeaseKeepAliveResponse> stream = session.open(
                 V3Method.KEEP_ALIVE.asRead(), LeaseKeepAliveRequest.newBuilder().setID(id))) {
@@ -220,7 +220,7 @@ final class V3LeaseCommands {
     }
 
     private static long id(V3Session session, String problem) throws V3CommandException {
-        return id(session.arguments().words(1, problem).getFirst(), BAD_ID);
+        return id(session.arguments().positionals(1, problem).getFirst(), BAD_ID);
     }
 
     private static String hex(long id) {

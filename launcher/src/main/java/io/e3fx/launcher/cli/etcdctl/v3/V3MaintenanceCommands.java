@@ -34,8 +34,8 @@ final class V3MaintenanceCommands {
 
     private static AlarmResponse activeAlarms(V3Session session, String command)
             throws EtcdException, V3CommandException, InterruptedException {
-        if (!session.arguments().words().isEmpty()) {
-            throw V3CommandException.arguments("alarm " + command + " command accepts no arguments");
+        if (!session.arguments().positionals().isEmpty()) {
+            throw V3CommandException.badArguments("alarm " + command + " command accepts no arguments");
         }
         return session.send(V3Method.ALARM.asRead(), AlarmRequest.newBuilder());
     }

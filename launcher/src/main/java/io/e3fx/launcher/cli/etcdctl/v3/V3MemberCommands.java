@@ -73,7 +73,7 @@ final class V3MemberCommands {
 
     private static List<String> row(Member member) {
         return List.of(
-                shown(member.getID()),
+                hex(member.getID()),
                 member.getName().isEmpty() ? "unstarted" : "started",
                 member.getName(),
                 String.join(",", member.getPeerURLsList()),
@@ -82,9 +82,9 @@ final class V3MemberCommands {
     }
 
     static void add(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        List<String> words = session.arguments().words();
+        List<String> words = session.arguments().positionals();
         if (words.isEmpty()) {
-            throw V3CommandException.arguments("member name not provided");
+            throw V3CommandException.badArguments("member name not provided");
         }
         if (words.size() > 1) {
             StringBuilder problem = new StringBuilder("too many arguments");
@@ -92,17 +92,17 @@ final class V3MemberCommands {
                     .filter(word -> word.toLowerCase(Locale.ROOT).startsWith("http"))
                     .forEach(
                             url -> problem.append(", did you mean --peer-urls=").append(url));
-            throw V3CommandException.arguments(problem.toString());
+            throw V3CommandException.badArguments(problem.toString());
         }
         String name = words.getFirst();
         MemberAddResponse response = session.send(
                 V3Method.MEMBER_ADD,
                 MemberAddRequest.newBuilder()
                         .addAllPeerURLs(peerUrls(session))
-                        .setIsLearner(session.arguments().is(V3Flag.LEARNER)));
+                        .setIsLearner(session.arguments().isEnabled(V3Flag.LEARNER)));
         long id = response.getMember().getID();
         V3Output output = session.output();
-        output.doneWithoutFields(response, changed(id, "added to", response.getHeader()));
+        output.printResultWithoutFields(response, changeMessage(id, "added to", response.getHeader()));
         if (output.isSimple()) {
             List<String> cluster = new ArrayList<>();
             for (Member member : response.getMembersList()) {
@@ -110,17 +110,17 @@ final class V3MemberCommands {
                 member.getPeerURLsList().forEach(url -> cluster.add(shown + "=" + url));
             }
             output.line("");
-            variable(output, "ETCD_NAME", name);
-            variable(output, "ETCD_INITIAL_CLUSTER", String.join(",", cluster));
-            variable(
+            printVariable(output, "ETCD_NAME", name);
+            printVariable(output, "ETCD_INITIAL_CLUSTER", String.join(",", cluster));
+            printVariable(
                     output,
                     "ETCD_INITIAL_ADVERTISE_PEER_URLS",
                     session.arguments().text(V3Flag.PEER_URLS));
-            variable(output, "ETCD_INITIAL_CLUSTER_STATE", "existing");
+            printVariable(output, "ETCD_INITIAL_CLUSTER_STATE", "existing");
         }
     }
 
-    private static void variable(V3Output output, String name, String value) {
+    private static void printVariable(V3Output output, String name, String value) {
         output.line(name + "=" + GoFormat.quoted(value));
     }
 
@@ -128,7 +128,7 @@ final class V3MemberCommands {
         long id = id(session);
         MemberRemoveResponse response = session.send(
                 V3Method.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id));
-        session.output().doneWithoutFields(response, changed(id, "removed from", response.getHeader()));
+        session.output().printResultWithoutFields(response, changeMessage(id, "removed from", response.getHeader()));
     }
 
     static void update(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -136,48 +136,50 @@ final class V3MemberCommands {
         MemberUpdateResponse response = session.send(
                 V3Method.MEMBER_UPDATE,
                 MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(session)));
-        session.output().doneWithoutFields(response, changed(id, "updated in", response.getHeader()));
+        session.output().printResultWithoutFields(response, changeMessage(id, "updated in", response.getHeader()));
     }
 
     static void promote(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
         MemberPromoteResponse response = session.send(
                 V3Method.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id));
-        session.output().doneWithoutFields(response, changed(id, "promoted in", response.getHeader()));
+        session.output().printResultWithoutFields(response, changeMessage(id, "promoted in", response.getHeader()));
     }
 
-    private static String changed(long id, String how, ResponseHeader header) {
+    private static String changeMessage(long id, String how, ResponseHeader header) {
         return String.format("Member %16x %s cluster %16x", id, how, header.getClusterId());
     }
 
     private static List<String> peerUrls(V3Session session) throws V3CommandException {
         String urls = session.arguments().text(V3Flag.PEER_URLS);
         if (urls.isEmpty()) {
-            throw V3CommandException.arguments("member peer urls not provided");
+            throw V3CommandException.badArguments("member peer urls not provided");
         }
         return Arrays.asList(urls.split(","));
     }
 
     private static long id(V3Session session) throws V3CommandException {
-        String id = session.arguments().words(1, NO_ID).getFirst();
+        String id = session.arguments().positionals(1, NO_ID).getFirst();
         try {
             return Long.parseUnsignedLong(id, 16);
         } catch (NumberFormatException _) {
-            throw V3CommandException.arguments(
-                    "bad member ID arg (" + V3LeaseCommands.syntax("ParseUint", id) + "), expecting ID in Hex");
+            throw V3CommandException.badArguments(
+                    "bad member ID arg (" + V3LeaseCommands.syntaxError("ParseUint", id) + "), expecting ID in Hex");
         }
     }
 
-    private static String shown(long id) {
+    private static String hex(long id) {
         return Long.toHexString(id);
     }
 
     /** Returns the client URLs of all members with {@code --cluster}, and otherwise the configured endpoints. */
     static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        if (session.embedding().isPresent()) {
-            return session.embedding().get().endpoints(session.arguments().is(V3Flag.CLUSTER));
+        if (session.embeddedConnection().isPresent()) {
+            return session.embeddedConnection()
+                    .get()
+                    .endpoints(session.arguments().isEnabled(V3Flag.CLUSTER));
         }
-        if (!session.arguments().is(V3Flag.CLUSTER)) {
+        if (!session.arguments().isEnabled(V3Flag.CLUSTER)) {
             return session.endpoints();
         }
         return session.send(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
@@ -213,7 +215,7 @@ final class V3MemberCommands {
                         all.stream()
                                 .map(one -> List.of(
                                         one.text("endpoint"),
-                                        Boolean.toString(one.is("health")),
+                                        Boolean.toString(one.isTrue("health")),
                                         one.text("took"),
                                         one.text("error")))
                                 .toList());
@@ -221,14 +223,14 @@ final class V3MemberCommands {
             case FIELDS -> {
                 for (JsonObject one : all) {
                     output.textField("Endpoint", one.text("endpoint"));
-                    output.field("Health", one.is("health"));
+                    output.field("Health", one.isTrue("health"));
                     output.field("Took", one.text("took"));
                     output.field("Error", one.text("error"));
                     output.line("");
                 }
             }
         }
-        if (!all.stream().allMatch(one -> one.is("health"))) {
+        if (!all.stream().allMatch(one -> one.isTrue("health"))) {
             throw new V3CommandException(V3CommandException.FAILED, "unhealthy cluster");
         }
     }
@@ -278,7 +280,7 @@ final class V3MemberCommands {
     }
 
     private static String message(JsonObject health) {
-        return health.is("health")
+        return health.isTrue("health")
                 ? health.text("endpoint")
                         + " is healthy: successfully committed proposal: took = "
                         + health.text("took")
@@ -333,7 +335,7 @@ final class V3MemberCommands {
         long id = status.getHeader().getMemberId();
         return List.of(
                 one.endpoint(),
-                shown(id),
+                hex(id),
                 status.getVersion(),
                 Sizes.decimalText(status.getDbSize()),
                 Boolean.toString(status.getLeader() == id),
@@ -361,13 +363,13 @@ final class V3MemberCommands {
 
     static void moveLeader(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String target = session.arguments()
-                .words(1, "move-leader command needs 1 argument")
+                .positionals(1, "move-leader command needs 1 argument")
                 .getFirst();
         long id;
         try {
             id = Long.parseUnsignedLong(target, 16);
         } catch (NumberFormatException _) {
-            throw V3CommandException.arguments(V3LeaseCommands.syntax("ParseUint", target));
+            throw V3CommandException.badArguments(V3LeaseCommands.syntaxError("ParseUint", target));
         }
         for (String endpoint : session.endpoints()) {
             StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
@@ -378,12 +380,12 @@ final class V3MemberCommands {
                         V3Method.MOVE_LEADER,
                         MoveLeaderRequest.newBuilder().setTargetID(id));
                 session.output()
-                        .doneWithoutFields(
-                                response, "Leadership transferred from " + shown(leader) + " to " + shown(id));
+                        .printResultWithoutFields(
+                                response, "Leadership transferred from " + hex(leader) + " to " + hex(id));
                 return;
             }
         }
-        throw V3CommandException.arguments(
+        throw V3CommandException.badArguments(
                 "no leader endpoint given at [" + String.join(" ", session.endpoints()) + "]");
     }
 }

@@ -110,7 +110,7 @@ final class V3Output {
      * Prints a response. The simple format prints {@code messageText}, the fields format prints the response header,
      * and the JSON format prints the whole response.
      */
-    void done(Message response, String messageText) throws V3CommandException {
+    void printResult(Message response, String messageText) throws V3CommandException {
         switch (format) {
             case SIMPLE -> line(messageText);
             case FIELDS ->
@@ -121,12 +121,12 @@ final class V3Output {
         }
     }
 
-    /** Prints like {@link #done}, but rejects {@code -w fields}, which etcdctl does not support for this response. */
-    void doneWithoutFields(Message response, String messageText) throws V3CommandException {
+    /** Prints like {@link #printResult}, but rejects {@code -w fields}, which etcdctl does not support for this response. */
+    void printResultWithoutFields(Message response, String messageText) throws V3CommandException {
         if (format == Format.FIELDS) {
             throw unsupported();
         }
-        done(response, messageText);
+        printResult(response, messageText);
     }
 
     V3CommandException unsupported() {

@@ -35,19 +35,20 @@ final class V3Session implements AutoCloseable {
     private final Console console;
     private final V3Arguments arguments;
     private final V3Output output;
-    private final Optional<V3Connection> embedding;
+    private final Optional<V3Connection> embeddedConnection;
     private @Nullable V3Client client;
 
-    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embedding) throws V3CommandException {
-        this.embedding = embedding;
+    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embeddedConnection)
+            throws V3CommandException {
+        this.embeddedConnection = embeddedConnection;
         this.console = console;
         this.arguments = arguments;
         this.output = V3Output.of(console, arguments.text(V3Flag.WRITE_OUT));
     }
 
     /** Returns the connection of an {@link EmbeddedCommand}, which is used instead of the connection flags. */
-    Optional<V3Connection> embedding() {
-        return embedding;
+    Optional<V3Connection> embeddedConnection() {
+        return embeddedConnection;
     }
 
     Console console() {
@@ -65,22 +66,22 @@ final class V3Session implements AutoCloseable {
     /** Sends a request, failing over between the endpoints. */
     <A extends Message> A send(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return embedding.isPresent()
-                ? embedding.get().send(Optional.empty(), method, request.build())
+        return embeddedConnection.isPresent()
+                ? embeddedConnection.get().send(Optional.empty(), method, request.build())
                 : calls().call(method, request.build()).value();
     }
 
     <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return embedding.isPresent()
-                ? embedding.get().send(Optional.of(endpoint), method, request.build())
+        return embeddedConnection.isPresent()
+                ? embeddedConnection.get().send(Optional.of(endpoint), method, request.build())
                 : calls().via(parse(endpoint)).call(method, request.build()).value();
     }
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return embedding.isPresent()
-                ? embedding.get().open(method, request.build())
+        return embeddedConnection.isPresent()
+                ? embeddedConnection.get().open(method, request.build())
                 : calls().stream(method, request.build());
     }
 
@@ -115,7 +116,7 @@ final class V3Session implements AutoCloseable {
             String user = arguments.text(V3Flag.USER);
             return user.isEmpty() ? options : options.withCredentials(credentials(user));
         } catch (IOException e) {
-            throw V3CommandException.arguments(String.valueOf(e.getMessage()));
+            throw V3CommandException.badArguments(String.valueOf(e.getMessage()));
         }
     }
 
@@ -138,11 +139,11 @@ final class V3Session implements AutoCloseable {
 
     private ClientLimits limits() {
         ClientLimits defaults = ClientLimits.defaults();
-        Duration timeout = limit(V3Flag.COMMAND_TIMEOUT);
+        Duration timeout = timeout(V3Flag.COMMAND_TIMEOUT);
         // Waiting for a response counts as idle time, so the idle timeout must be at least the command timeout.
         Duration idleTimeout = Collections.max(List.of(timeout, defaults.idleTimeout()));
         return new ClientLimits(
-                limit(V3Flag.DIAL_TIMEOUT),
+                timeout(V3Flag.DIAL_TIMEOUT),
                 timeout,
                 idleTimeout,
                 defaults.maxReplyBytes(),
@@ -150,8 +151,8 @@ final class V3Session implements AutoCloseable {
                 defaults.maxTargetBytes());
     }
 
-    private Duration limit(V3Flag flag) {
-        Duration time = arguments.time(flag);
+    private Duration timeout(V3Flag flag) {
+        Duration time = arguments.duration(flag);
         return time.isPositive() ? time : NO_TIMEOUT;
     }
 

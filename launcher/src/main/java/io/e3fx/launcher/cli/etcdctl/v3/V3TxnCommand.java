@@ -41,36 +41,36 @@ final class V3TxnCommand {
     }
 
     void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
-        session.arguments().words(0, "txn command does not accept argument");
+        session.arguments().positionals(0, "txn command does not accept argument");
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
         TxnRequest.Builder request = TxnRequest.newBuilder();
-        for (String line : part("compares:", in, session)) {
+        for (String line : readSection("compares:", in, session)) {
             request.addCompare(comparison(line));
         }
-        for (String line : part("success requests (get, put, del):", in, session)) {
+        for (String line : readSection("success requests (get, put, del):", in, session)) {
             request.addSuccess(operation(line));
         }
-        for (String line : part("failure requests (get, put, del):", in, session)) {
+        for (String line : readSection("failure requests (get, put, del):", in, session)) {
             request.addFailure(operation(line));
         }
-        if (session.embedding().isPresent() && !in.lines().allMatch(String::isBlank)) {
-            throw bad("unexpected text after the failure requests");
+        if (session.embeddedConnection().isPresent() && !in.lines().allMatch(String::isBlank)) {
+            throw badInput("unexpected text after the failure requests");
         }
         KeyOutput.of(session).transaction(session.send(V3Method.TXN, request));
     }
 
     /** Reads lines up to the next blank line. */
-    private static List<String> part(String prompt, BufferedReader in, V3Session session)
+    private static List<String> readSection(String prompt, BufferedReader in, V3Session session)
             throws V3CommandException, IOException {
-        if (session.arguments().is(V3Flag.INTERACTIVE)) {
+        if (session.arguments().isEnabled(V3Flag.INTERACTIVE)) {
             session.output().line(prompt);
         }
         List<String> lines = new ArrayList<>();
         while (true) {
             String line = in.readLine();
-            if (line == null && session.embedding().isEmpty()) {
-                throw bad("EOF");
+            if (line == null && session.embeddedConnection().isEmpty()) {
+                throw badInput("EOF");
             }
             if (line == null || line.isBlank()) {
                 return lines;
@@ -82,11 +82,11 @@ final class V3TxnCommand {
     private static Compare.Builder comparison(String line) throws V3CommandException {
         Matcher parts = COMPARISON.matcher(line);
         if (!parts.matches()) {
-            throw bad("malformed comparison: " + line);
+            throw badInput("malformed comparison: " + line);
         }
         CompareResult result = RESULTS.get(parts.group(3));
         if (result == null) {
-            throw bad("malformed comparison: " + line + " (=, !=, < or > is expected)");
+            throw badInput("malformed comparison: " + line + " (=, !=, < or > is expected)");
         }
         byte[] value = GoFormat.unquoted(parts.group(4));
         Compare.Builder compare =
@@ -96,7 +96,7 @@ final class V3TxnCommand {
             case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(value, line));
             case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number(value, line));
             case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number(value, line));
-            case String other -> throw bad("malformed comparison: " + line + " (unknown target " + other + ")");
+            case String other -> throw badInput("malformed comparison: " + line + " (unknown target " + other + ")");
         };
     }
 
@@ -104,26 +104,26 @@ final class V3TxnCommand {
         try {
             return Long.parseLong(new String(value, StandardCharsets.UTF_8));
         } catch (NumberFormatException _) {
-            throw bad("invalid txn compare request: " + line);
+            throw badInput("invalid txn compare request: " + line);
         }
     }
 
     private RequestOp.Builder operation(String line) throws V3CommandException {
         List<String> words = words(line);
         if (words.size() < 2) {
-            throw bad("invalid txn compare request: " + line);
+            throw badInput("invalid txn compare request: " + line);
         }
         V3Arguments arguments;
         try {
             arguments = ctl.arguments(words);
         } catch (PicocliException _) {
-            throw bad("invalid txn request: " + line);
+            throw badInput("invalid txn request: " + line);
         }
         return switch (words.getFirst()) {
             case "put" -> RequestOp.newBuilder().setRequestPut(V3KeyCommands.putWithValue(arguments));
             case "get" -> RequestOp.newBuilder().setRequestRange(V3KeyCommands.get(arguments));
             case "del" -> RequestOp.newBuilder().setRequestDeleteRange(V3KeyCommands.delete(arguments));
-            default -> throw bad("invalid txn request: " + line);
+            default -> throw badInput("invalid txn request: " + line);
         };
     }
 
@@ -140,7 +140,7 @@ final class V3TxnCommand {
         return words;
     }
 
-    private static V3CommandException bad(String problem) {
+    private static V3CommandException badInput(String problem) {
         return new V3CommandException(V3CommandException.BAD_INPUT, problem);
     }
 }

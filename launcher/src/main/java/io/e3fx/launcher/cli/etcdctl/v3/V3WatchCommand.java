@@ -30,21 +30,21 @@ final class V3WatchCommand {
     static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         if (arguments.parsed().originalArgs().contains("--")) {
-            throw V3CommandException.arguments("running a command for each event is not supported by e3fx");
+            throw V3CommandException.badArguments("running a command for each event is not supported by e3fx");
         }
-        List<String> words = arguments.words();
+        List<String> words = arguments.positionals();
         if (words.isEmpty()) {
-            throw V3CommandException.arguments("bad number of arguments");
+            throw V3CommandException.badArguments("bad number of arguments");
         }
-        if (words.size() > 1 && arguments.is(V3Flag.PREFIX)) {
-            throw V3CommandException.arguments("`range_end` and `--prefix` are mutually exclusive");
+        if (words.size() > 1 && arguments.isEnabled(V3Flag.PREFIX)) {
+            throw V3CommandException.badArguments("`range_end` and `--prefix` are mutually exclusive");
         }
         V3Arguments.Range range = arguments.range(words);
         WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .setStartRevision(arguments.number(V3Flag.REV))
-                .setPrevKv(arguments.is(V3Flag.PREV_KV));
+                .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV));
         new V3WatchCommand(session, request).follow();
     }
 

@@ -57,14 +57,14 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
                     && signer.verifies(
                             token.substring(0, dot).getBytes(UTF_8),
                             Base64.getUrlDecoder().decode(token.substring(dot + 1)));
-            return isSigned ? unverified(token, now) : Optional.empty();
+            return isSigned ? unverifiedClaims(token, now) : Optional.empty();
         } catch (GeneralSecurityException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
     /** Like {@link #verify}, but does not check the signature, so the result must not be used to grant access. */
-    public static Optional<Claims> unverified(String token, Instant now) {
+    public static Optional<Claims> unverifiedClaims(String token, Instant now) {
         String[] parts = token.split("\\.", -1);
         if (parts.length != 3) {
             return Optional.empty();

@@ -18,11 +18,12 @@ public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
      * its client certificate. The future fails in the same cases as {@link Bcrypt#check}.
      */
     public CompletableFuture<Boolean> isRoot(
-            State state, BasicCredentials credentials, Optional<String> certifiedUser) {
+            State state, BasicCredentials credentials, Optional<String> certificateUser) {
         return switch (credentials) {
             case BasicCredentials.None() ->
-                CompletableFuture.completedFuture(
-                        certifiedUser.flatMap(name -> api.rootUser(state, name)).isPresent());
+                CompletableFuture.completedFuture(certificateUser
+                        .flatMap(name -> api.rootUser(state, name))
+                        .isPresent());
             case BasicCredentials.Malformed() -> CompletableFuture.completedFuture(false);
             case BasicCredentials.Basic basic ->
                 api.rootUser(state, basic.user())

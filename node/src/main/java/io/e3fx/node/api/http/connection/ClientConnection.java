@@ -25,10 +25,10 @@ import org.eclipse.jetty.server.internal.HttpConnection;
  * receive errors and parts of each other's responses.
  */
 public final class ClientConnection extends HttpConnection {
-    private static final String WRAPPING = "/?";
+    private static final String TARGET_PREFIX = "/?";
     private static final String NO_TARGET = "none:1";
 
-    private final Object reading = new Object();
+    private final Object readLock = new Object();
 
     private ClientConnection(HttpConfiguration configuration, Connector connector, EndPoint endPoint) {
         super(configuration, connector, endPoint);
@@ -62,7 +62,7 @@ public final class ClientConnection extends HttpConnection {
     /** Serializes reads. Nothing under the lock waits for another request, so the lock is held only briefly. */
     @Override
     public void onFillable() {
-        synchronized (reading) {
+        synchronized (readLock) {
             super.onFillable();
         }
     }
@@ -76,7 +76,7 @@ public final class ClientConnection extends HttpConnection {
         if (HttpMethod.PRI.is(method)) {
             return super.newHttpStream(method, uri, version);
         }
-        String wrapped = HttpMethod.CONNECT.is(method) ? NO_TARGET : WRAPPING + uri;
+        String wrapped = HttpMethod.CONNECT.is(method) ? NO_TARGET : TARGET_PREFIX + uri;
         return super.newHttpStream(method, wrapped, version);
     }
 

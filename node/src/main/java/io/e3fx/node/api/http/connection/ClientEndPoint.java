@@ -20,7 +20,7 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     private final DisconnectWatch disconnectWatch;
     private final WriteCoalescer writes = new WriteCoalescer(buffers -> super.flush(buffers));
     private volatile boolean isDrained;
-    private volatile boolean isExposed;
+    private volatile boolean isExposedToFaults;
 
     public ClientEndPoint(
             SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
@@ -29,26 +29,26 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     }
 
     /** Returns the write buffer of the socket underneath {@code endPoint}, which may be a TLS end point. */
-    public static WriteCoalescer writesBelow(EndPoint endPoint) {
-        return below(endPoint).writes;
+    public static WriteCoalescer writeCoalescer(EndPoint endPoint) {
+        return underlying(endPoint).writes;
     }
 
-    private static ClientEndPoint below(EndPoint endPoint) {
-        return endPoint instanceof EndPoint.Wrapper tls ? below(tls.unwrap()) : (ClientEndPoint) endPoint;
+    private static ClientEndPoint underlying(EndPoint endPoint) {
+        return endPoint instanceof EndPoint.Wrapper tls ? underlying(tls.unwrap()) : (ClientEndPoint) endPoint;
     }
 
     /** Marks the request's connection as subject to disconnect faults; see {@link #closeExposed}. */
-    public static void expose(Request request) {
-        below(request.getConnectionMetaData().getConnection().getEndPoint()).isExposed = true;
+    public static void exposeToFaults(Request request) {
+        underlying(request.getConnectionMetaData().getConnection().getEndPoint()).isExposedToFaults = true;
     }
 
-    /** Closes all connections marked by {@link #expose}, except the request's own, and returns how many were closed. */
+    /** Closes all connections marked by {@link #exposeToFaults}, except the request's own, and returns how many were closed. */
     public static int closeExposed(Request request) {
         var own = request.getConnectionMetaData();
         List<EndPoint> exposed = Stream.of(own.getConnector().getServer().getConnectors())
                 .flatMap(connector -> connector.getConnectedEndPoints().stream())
-                .filter(other -> below(other).isExposed
-                        && !other.equals(below(own.getConnection().getEndPoint())))
+                .filter(other -> underlying(other).isExposedToFaults
+                        && !other.equals(underlying(own.getConnection().getEndPoint())))
                 .toList();
         exposed.forEach(EndPoint::close);
         return exposed.size();

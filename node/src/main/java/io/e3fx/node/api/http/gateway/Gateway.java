@@ -37,10 +37,10 @@ public final class Gateway implements Api {
 
     @Override
     public boolean serves(String path) {
-        return methods.hasGateway() && isBelow(path);
+        return methods.hasGateway() && isGatewayPath(path);
     }
 
-    private static boolean isBelow(String path) {
+    private static boolean isGatewayPath(String path) {
         return path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX) || path.equals(ROOT);
     }
 
@@ -93,8 +93,8 @@ public final class Gateway implements Api {
                         () -> reject(
                                 exchange,
                                 RpcLimits.tooLong(
-                                        limits.json().bytes() + 1L,
-                                        limits.json().bytes())),
+                                        limits.json().maxBytes() + 1L,
+                                        limits.json().maxBytes())),
                         () -> reject(exchange, RpcLimits.NO_CAPACITY)));
     }
 

@@ -13,7 +13,7 @@ final class JsonMessages<Q extends Message> {
 
     private byte[] text;
     private final Q empty;
-    private int at;
+    private int position;
 
     JsonMessages(byte[] text, Q empty) {
         this.text = text;
@@ -22,21 +22,22 @@ final class JsonMessages<Q extends Message> {
 
     @SuppressWarnings("unchecked") // The builder comes from a message of the same type.
     CallWire.Inbound<Q> next() {
-        while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {
-            at++;
+        while (position < text.length && " \t\r\n".indexOf(text[position]) >= 0) {
+            position++;
         }
-        if (at == text.length) {
+        if (position == text.length) {
             return new CallWire.Inbound.End<>();
         }
         try {
-            int start = at;
-            at = GoSyntax.end(text, start);
+            int start = position;
+            position = GoSyntax.end(text, start);
             Message.Builder message = empty.newBuilderForType();
-            JsonReader.read(start == 0 && at == text.length ? text : Arrays.copyOfRange(text, start, at), message);
-            if (text.length - at <= MAX_COPIED_REST_BYTES) {
+            JsonReader.read(
+                    start == 0 && position == text.length ? text : Arrays.copyOfRange(text, start, position), message);
+            if (text.length - position <= MAX_COPIED_REST_BYTES) {
                 // Drop the parsed bytes, so that a call that waits a long time does not keep a large body in memory.
-                text = Arrays.copyOfRange(text, at, text.length);
-                at = 0;
+                text = Arrays.copyOfRange(text, position, text.length);
+                position = 0;
             }
             return new CallWire.Inbound.Message<>((Q) message.build());
         } catch (GoSyntax.SyntaxException | JsonReader.MismatchException e) {

@@ -84,7 +84,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     @Override
     public void write(List<R> messages, Callback callback) {
         if (method.kind() == Rpc.Kind.UNARY) {
-            unaryResponse = JsonWriter.only(messages.getFirst());
+            unaryResponse = JsonWriter.unary(messages.getFirst());
             callback.succeeded();
             return;
         }
@@ -97,7 +97,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         begin();
         R message = messages.getFirst();
         if (method.kind() == Rpc.Kind.UNARY) {
-            return JsonWriter.lazyOnly(message);
+            return JsonWriter.lazyUnary(message);
         }
         if (message.getSerializedSize() <= MAX_ONE_CHUNK_BYTES) {
             ClientConnection.chunks(exchange.request())

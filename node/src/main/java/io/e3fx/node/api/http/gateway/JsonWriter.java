@@ -33,7 +33,7 @@ public final class JsonWriter {
     private JsonWriter() {}
 
     /** Encodes the response of a unary method. */
-    public static ByteBuffer only(Message message) {
+    public static ByteBuffer unary(Message message) {
         return ByteBuffer.wrap(encode(json -> MessageJson.write(json, message)));
     }
 
@@ -48,10 +48,10 @@ public final class JsonWriter {
         }));
     }
 
-    /** Like {@link #only}, but encodes lazily, so the message may be of any size. */
-    public static LazyBytes lazyOnly(Message message) {
+    /** Like {@link #unary}, but encodes lazily, so the message may be of any size. */
+    public static LazyBytes lazyUnary(Message message) {
         if (LazyMessage.knownSize(message) <= LazyBytes.MAX_STEP_BYTES) {
-            return literal(only(message));
+            return literal(unary(message));
         }
         return commaSeparated(
                 "{",
@@ -64,13 +64,13 @@ public final class JsonWriter {
 
     /** Like {@link #line}, but encodes lazily, so the message may be of any size. */
     public static LazyBytes lazyLine(Message message) {
-        return LazyBytes.concat(LazyBytes.of("{\"result\":"), lazyOnly(message), LazyBytes.of("}\n"));
+        return LazyBytes.concat(LazyBytes.of("{\"result\":"), lazyUnary(message), LazyBytes.of("}\n"));
     }
 
     private static LazyBytes value(FieldDescriptor field, Object value) {
         return switch (value) {
             case List<?> values -> commaSeparated("[", values.stream().map(each -> value(field, each)), "]");
-            case Message part -> lazyOnly(part);
+            case Message part -> lazyUnary(part);
             case ByteString bytes -> LazyBytes.concat(LazyBytes.of("\""), base64(bytes), LazyBytes.of("\""));
             default -> literal(ByteBuffer.wrap(encode(json -> MessageJson.write(json, field, value))));
         };

@@ -23,7 +23,7 @@ public final class GrpcFrames {
     /**
      * Buffers up to this size do not count against the memory budget. Larger messages reserve memory as they arrive.
      */
-    private static final int FIRST_BYTES = 8 << 10;
+    private static final int INITIAL_CAPACITY = 8 << 10;
 
     private final Content.Source source;
     private final Compression compression;
@@ -90,8 +90,8 @@ public final class GrpcFrames {
         if (needed <= message.length) {
             return true;
         }
-        int larger = Math.min(wanted, Math.max(needed, Math.max(FIRST_BYTES, 2 * message.length)));
-        long more = larger > FIRST_BYTES ? larger - reservedBytes : 0;
+        int larger = Math.min(wanted, Math.max(needed, Math.max(INITIAL_CAPACITY, 2 * message.length)));
+        long more = larger > INITIAL_CAPACITY ? larger - reservedBytes : 0;
         if (!memory.tryReserve(more)) {
             return false;
         }

@@ -50,7 +50,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     @Override
-    public Optional<String> certifiedUser() {
+    public Optional<String> certificateUser() {
         return ClientCertificate.userName(request);
     }
 
@@ -94,7 +94,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     @Override
     public void writeAndEnd(List<R> messages, CallStatus status, Callback callback) {
         var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
-        WriteCoalescer writes = ClientEndPoint.writesBelow(connection.getEndPoint());
+        WriteCoalescer writes = ClientEndPoint.writeCoalescer(connection.getEndPoint());
         writes.hold();
         try {
             CallWire.super.writeAndEnd(messages, status, callback);

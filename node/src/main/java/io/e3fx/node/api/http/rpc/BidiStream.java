@@ -19,14 +19,14 @@ public interface BidiStream<Q, R> extends ResponseStream<R> {
     void receive(Q request);
 
     /** Called when the client half-closes the stream. It may still receive responses. */
-    void receivedAll();
+    void onHalfClose();
 
     /** Called with the serialized size of the responses that are being sent. */
-    default void sending(int bytes) {}
+    default void onSend(int bytes) {}
 
     /**
      * Called with the final status sent to the client, whether this stream or the server produced it. Not called if the
      * client has disconnected.
      */
-    default void endsWith(CallStatus status) {}
+    default void onEnd(CallStatus status) {}
 }

@@ -19,7 +19,7 @@ public interface Call {
      * Returns the user named by the client certificate, if {@code --client-cert-auth} is set. Always empty for gateway
      * calls, as in etcd.
      */
-    Optional<String> certifiedUser();
+    Optional<String> certificateUser();
 
     /**
      * Returns the executor for work proportional to the data size. That work must not run on the thread that invokes

@@ -8,14 +8,14 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * Reads and writes one call's messages over HTTP. Its {@link ServerCall} uses it serially; only {@link #metadata} and
- * {@link #certifiedUser} are thread-safe.
+ * {@link #certificateUser} are thread-safe.
  */
 public interface CallWire<Q, R> {
     /** See {@link Call#metadata}. */
     Optional<String> metadata(String name);
 
-    /** Returns the user named by the client certificate; see {@link Call#certifiedUser}. */
-    default Optional<String> certifiedUser() {
+    /** Returns the user named by the client certificate; see {@link Call#certificateUser}. */
+    default Optional<String> certificateUser() {
         return Optional.empty();
     }
 

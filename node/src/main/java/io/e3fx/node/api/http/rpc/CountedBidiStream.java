@@ -32,8 +32,8 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     }
 
     @Override
-    public void receivedAll() {
-        delegate.receivedAll();
+    public void onHalfClose() {
+        delegate.onHalfClose();
     }
 
     @Override
@@ -42,15 +42,15 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     }
 
     @Override
-    public void sending(int bytes) {
+    public void onSend(int bytes) {
         calls.sent(bytes);
-        delegate.sending(bytes);
+        delegate.onSend(bytes);
     }
 
     @Override
-    public void endsWith(CallStatus status) {
+    public void onEnd(CallStatus status) {
         outcome = status.code();
-        delegate.endsWith(status);
+        delegate.onEnd(status);
     }
 
     @Override

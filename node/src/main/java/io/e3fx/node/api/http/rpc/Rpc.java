@@ -22,10 +22,10 @@ public record Rpc<Q extends Message, R extends Message>(
         SERVER_STREAMING("server_stream"),
         BIDIRECTIONAL("bidi_stream");
 
-        private final String inMetrics;
+        private final String metricsLabel;
 
-        Kind(String inMetrics) {
-            this.inMetrics = inMetrics;
+        Kind(String metricsLabel) {
+            this.metricsLabel = metricsLabel;
         }
     }
 
@@ -56,8 +56,8 @@ public record Rpc<Q extends Message, R extends Message>(
 
     /** Returns a copy that records call metrics. */
     Rpc<Q, R> counted(CallMetrics metrics) {
-        CallMetrics.Method calls = metrics.of(kind.inMetrics, path);
-        return openedBy(call -> new CountedBidiStream<>(opener.open(call), calls));
+        CallMetrics.Method calls = metrics.of(kind.metricsLabel, path);
+        return withOpener(call -> new CountedBidiStream<>(opener.open(call), calls));
     }
 
     /** Whether each side sends one message. */
@@ -66,7 +66,7 @@ public record Rpc<Q extends Message, R extends Message>(
     }
 
     /** Returns a copy with a different opener. */
-    public Rpc<Q, R> openedBy(Opener<Q, R> other) {
+    public Rpc<Q, R> withOpener(Opener<Q, R> other) {
         return new Rpc<>(path, gatewayPaths, emptyRequest, kind, other);
     }
 
@@ -90,7 +90,7 @@ public record Rpc<Q extends Message, R extends Message>(
      *
      * @param function returns a stream with at most one response; the stream is closed if the client disconnects
      */
-    public static <Q extends Message, R extends Message> Rpc<Q, R> waiting(
+    public static <Q extends Message, R extends Message> Rpc<Q, R> longRunningUnary(
             String path, List<String> gatewayPaths, Q emptyRequest, ServerStreaming<Q, R> function) {
         return new Rpc<>(
                 path,

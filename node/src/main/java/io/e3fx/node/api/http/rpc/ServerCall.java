@@ -111,8 +111,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     }
 
     @Override
-    public Optional<String> certifiedUser() {
-        return wire.certifiedUser();
+    public Optional<String> certificateUser() {
+        return wire.certificateUser();
     }
 
     @Override
@@ -167,10 +167,10 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     }
 
     private Action advance() {
-        BidiStream<Q, R> open = bidiStream;
-        if (open == null) {
-            open = opener.open(this);
-            bidiStream = open;
+        BidiStream<Q, R> stream = bidiStream;
+        if (stream == null) {
+            stream = opener.open(this);
+            bidiStream = stream;
         }
         boolean hasMore = outcome == null;
         while (hasMore) {
@@ -178,8 +178,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
             if (outcome != null) {
                 break;
             }
-            boolean hasReceived = !isHalfClosed && !awaitsRequests && open.acceptsRequests() && readRequest(open);
-            hasMore = switch (open.next()) {
+            boolean hasReceived = !isHalfClosed && !awaitsRequests && stream.acceptsRequests() && readRequest(stream);
+            hasMore = switch (stream.next()) {
                 case ResponseStream.Next.Response(R message) -> {
                     batch.add(message);
                     batchBytes += LazyMessage.knownSize(message);
@@ -193,7 +193,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
             };
         }
         if (!batch.isEmpty()) {
-            send(open);
+            send(stream);
             batch.clear();
             batchBytes = 0;
             return Action.SCHEDULED;
@@ -211,14 +211,14 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
         return Action.IDLE;
     }
 
-    private void send(BidiStream<Q, R> open) {
+    private void send(BidiStream<Q, R> stream) {
         int wantedBytes = (int) Math.min(batchBytes, MAX_PIECE_BYTES);
         if (wantedBytes > MIN_PIECE_BYTES && resources.responses().tryReserve(wantedBytes)) {
             reservedBytes = wantedBytes;
         }
         int pieceBytes = Math.max(reservedBytes, MIN_PIECE_BYTES);
         if (batchBytes <= pieceBytes) {
-            open.sending((int) batchBytes);
+            stream.onSend((int) batchBytes);
             CallStatus status = outcome;
             if (status == null) {
                 wire.write(batch, this);
@@ -229,14 +229,14 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
             return;
         }
         List<R> messages = List.copyOf(batch);
-        resources.pool().execute(() -> sendInPieces(open, messages, pieceBytes));
+        resources.pool().execute(() -> sendInPieces(stream, messages, pieceBytes));
     }
 
     /**
      * Encodes and sends large responses piece by piece. Runs on the pool, because computing the size of a
      * {@link LazyMessage} iterates over all its elements.
      */
-    private void sendInPieces(BidiStream<Q, R> open, List<R> messages, int pieceBytes) {
+    private void sendInPieces(BidiStream<Q, R> stream, List<R> messages, int pieceBytes) {
         try {
             long bytes = messages.stream().mapToLong(Message::getSerializedSize).sum();
             if (bytes >= Integer.MAX_VALUE) {
@@ -244,7 +244,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
                 succeeded();
                 return;
             }
-            open.sending((int) bytes);
+            stream.onSend((int) bytes);
             var reader = new LazyBytes.Reader(wire.encode(messages), pieceBytes);
             new LargeResponse(wire.sink(), () -> new ServerExchange.Piece(reader.next(), false), resources.pool(), this)
                     .start(reader.next());
@@ -262,12 +262,12 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     }
 
     /** Delivers the next client input to the stream. Returns false if none is available. */
-    private boolean readRequest(BidiStream<Q, R> open) {
+    private boolean readRequest(BidiStream<Q, R> stream) {
         switch (wire.read()) {
-            case CallWire.Inbound.Message(Q message) -> open.receive(message);
+            case CallWire.Inbound.Message(Q message) -> stream.receive(message);
             case CallWire.Inbound.End() -> {
                 isHalfClosed = true;
-                open.receivedAll();
+                stream.onHalfClose();
             }
             case CallWire.Inbound.Rejected(CallStatus status) -> rejection = status;
             case CallWire.Inbound.Broken(Throwable cause) -> {
@@ -300,9 +300,9 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
 
     private void markEnded(CallStatus status) {
         ended = true;
-        BidiStream<Q, R> open = bidiStream;
-        if (open != null) {
-            open.endsWith(status);
+        BidiStream<Q, R> stream = bidiStream;
+        if (stream != null) {
+            stream.onEnd(status);
         }
     }
 
@@ -325,9 +325,9 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
         if (waiting != null) {
             waiting.cancel();
         }
-        BidiStream<Q, R> open = bidiStream;
-        if (open != null) {
-            open.close();
+        BidiStream<Q, R> stream = bidiStream;
+        if (stream != null) {
+            stream.close();
         }
         if (detectsDisconnect) {
             DisconnectNotifier.of(request).ifPresent(DisconnectNotifier::stopDetecting);

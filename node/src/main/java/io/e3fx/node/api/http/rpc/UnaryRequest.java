@@ -28,7 +28,7 @@ final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     }
 
     @Override
-    public void receivedAll() {
+    public void onHalfClose() {
         Q only = request;
         if (only == null) {
             rejection = new CallStatus(StatusCode.INTERNAL, "no request message for a unary method");

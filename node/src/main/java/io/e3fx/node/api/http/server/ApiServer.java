@@ -77,7 +77,7 @@ public final class ApiServer implements AutoCloseable {
             ClientConnector connector = listener.address() instanceof UnixDomainSocketAddress
                     ? new UnixConnector(server, listener, configuration, http2)
                     : new ClientConnector(server, listener, configuration, http2);
-            connector.setIdleTimeout(limits.idle().toMillis());
+            connector.setIdleTimeout(limits.idleTimeout().toMillis());
             connectors.add(connector);
             server.addConnector(connector);
         }

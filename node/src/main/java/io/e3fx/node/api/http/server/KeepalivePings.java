@@ -53,8 +53,8 @@ final class KeepalivePings implements Connection.Listener {
         });
     }
 
-    /** Runs {@code action} if the client sends nothing within {@code time}; otherwise restarts the keepalive timer. */
-    private void ifSilent(HTTP2Connection connection, Duration time, Runnable action) {
+    /** Runs {@code action} if the client sends nothing within {@code duration}; otherwise restarts the keepalive timer. */
+    private void ifSilent(HTTP2Connection connection, Duration duration, Runnable action) {
         long receivedBytes = connection.getBytesIn();
         Runnable check = () -> {
             if (connection.getBytesIn() == receivedBytes) {
@@ -64,6 +64,6 @@ final class KeepalivePings implements Connection.Listener {
             }
         };
         checks.computeIfPresent(
-                connection, (_, _) -> scheduler.schedule(check, time.toMillis(), TimeUnit.MILLISECONDS));
+                connection, (_, _) -> scheduler.schedule(check, duration.toMillis(), TimeUnit.MILLISECONDS));
     }
 }

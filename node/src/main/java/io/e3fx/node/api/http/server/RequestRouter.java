@@ -61,7 +61,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         int requestLineBytes = request.getMethod().length() + rawTarget.length() + 12;
         if (requestLineBytes > lineBytes) {
             response.getHeaders().add(HttpHeader.CONNECTION, "close");
-            exchange.respondPage(414, "URI Too Long");
+            exchange.respondPlainText(414, "URI Too Long");
             return true;
         }
         Optional<WebGuard.Rejection> rejection =

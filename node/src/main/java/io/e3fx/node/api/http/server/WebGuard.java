@@ -76,28 +76,28 @@ final class WebGuard {
         boolean isCrossOrigin = "cross-site".equals(site) || "same-site".equals(site);
         List<String> origins = headers.getValuesList(HttpHeader.ORIGIN);
         if (isCrossOrigin && (origins.isEmpty() || !namedOrigins.containsAll(origins))) {
-            return Optional.of(foreign());
+            return Optional.of(crossOrigin());
         }
-        boolean foreignOrigin =
-                origins.stream().anyMatch(origin -> !namedOrigins.contains(origin) && !isOwn(origin, host, listener));
-        return isWriting(method) && foreignOrigin ? Optional.of(foreign()) : Optional.empty();
+        boolean foreignOrigin = origins.stream()
+                .anyMatch(origin -> !namedOrigins.contains(origin) && !isSameOrigin(origin, host, listener));
+        return isWriteMethod(method) && foreignOrigin ? Optional.of(crossOrigin()) : Optional.empty();
     }
 
-    private static boolean isWriting(String method) {
+    private static boolean isWriteMethod(String method) {
         return switch (method) {
             case "GET", "HEAD", "OPTIONS" -> false;
             default -> true;
         };
     }
 
-    private static boolean isOwn(String origin, @Nullable String host, Listener listener) {
+    private static boolean isSameOrigin(String origin, @Nullable String host, Listener listener) {
         boolean isSecure = listener == Listener.SECURE;
         String own = (isSecure ? "https://" : "http://") + (host == null ? "" : host);
         String defaultPort = isSecure ? ":443" : ":80";
-        return without(defaultPort, origin).equals(without(defaultPort, own));
+        return withoutPort(defaultPort, origin).equals(withoutPort(defaultPort, own));
     }
 
-    private static String without(String port, String origin) {
+    private static String withoutPort(String port, String origin) {
         String lower = origin.toLowerCase(Locale.ROOT);
         return lower.endsWith(port) ? lower.substring(0, lower.length() - port.length()) : lower;
     }
@@ -150,7 +150,7 @@ final class WebGuard {
         return colon < 0 ? host : host.substring(0, colon);
     }
 
-    private static Rejection foreign() {
+    private static Rejection crossOrigin() {
         return new Rejection(
                 403,
                 "The request was rejected because it came from a web page of another origin. To"

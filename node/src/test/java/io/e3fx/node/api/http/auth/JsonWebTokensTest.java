@@ -41,7 +41,7 @@ class JsonWebTokensTest {
     void malformedTokenIsInvalid(String token) throws Exception {
         assertThat(tokens("ES256", "client.pem", "client.key").verify(token, NOW))
                 .isEmpty();
-        assertThat(JsonWebTokens.unverified(token, NOW)).isEmpty();
+        assertThat(JsonWebTokens.unverifiedClaims(token, NOW)).isEmpty();
     }
 
     @ParameterizedTest
@@ -50,9 +50,9 @@ class JsonWebTokensTest {
     void malformedTimeClaimIsInvalid(String claim) {
         String claims = "\"username\":\"root\",\"revision\":7";
 
-        assertThat(JsonWebTokens.unverified("e30." + encoded("{" + claims + "}") + ".AA", NOW))
+        assertThat(JsonWebTokens.unverifiedClaims("e30." + encoded("{" + claims + "}") + ".AA", NOW))
                 .isPresent();
-        assertThat(JsonWebTokens.unverified("e30." + encoded("{" + claims + "," + claim + "}") + ".AA", NOW))
+        assertThat(JsonWebTokens.unverifiedClaims("e30." + encoded("{" + claims + "," + claim + "}") + ".AA", NOW))
                 .isEmpty();
     }
 

@@ -239,7 +239,7 @@ class GatewayWireTest {
     @Test
     void negotiatesHttp2OverTls() throws Exception {
         var tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
-        try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idle(), Optional.of(tls));
+        try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idleTimeout(), Optional.of(tls));
                 HttpClient http = HttpClient.newBuilder()
                         .sslContext(TestTls.client("client"))
                         .build()) {

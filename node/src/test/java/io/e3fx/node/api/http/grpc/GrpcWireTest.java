@@ -367,7 +367,7 @@ class GrpcWireTest {
 
     @Test
     void closesStreamsWhenClientExceedsRateLimit() throws Exception {
-        try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idle());
+        try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idleTimeout());
                 GrpcClient greedy = new GrpcClient(guarded.port())) {
             var kept = talk(greedy, 1).getFirst();
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
@@ -424,7 +424,7 @@ class GrpcWireTest {
     void pingsAreNotLimitedOverTls() throws Exception {
         var tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
         var strict = new RpcLimits.Keepalive(Duration.ZERO, Duration.ZERO, Duration.ofHours(1));
-        try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idle(), Optional.of(tls), strict);
+        try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idleTimeout(), Optional.of(tls), strict);
                 var socket = (SSLSocket) TestTls.client("client")
                         .getSocketFactory()
                         .createSocket(InetAddress.getLoopbackAddress(), secure.port())) {

@@ -74,7 +74,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     }
 
     @Override
-    public Optional<String> certifiedUser() {
+    public Optional<String> certificateUser() {
         return Optional.empty();
     }
 
@@ -106,7 +106,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
         while (hasProgressed && !isClosed) {
             hasProgressed = stream.acceptsRequests() && !requests.isEmpty();
             if (hasProgressed) {
-                requests.remove().ifPresentOrElse(this::receive, stream::receivedAll);
+                requests.remove().ifPresentOrElse(this::receive, stream::onHalfClose);
             }
             hasProgressed |= !isClosed && respond();
         }
@@ -127,7 +127,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     private boolean respond() {
         switch (stream.next()) {
             case ResponseStream.Next.Response(R message) -> {
-                stream.sending(message.getSerializedSize());
+                stream.onSend(message.getSerializedSize());
                 responses.accept(eager(message));
             }
             case ResponseStream.Next.End(CallStatus status) -> end(status);
@@ -139,7 +139,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     }
 
     private void end(CallStatus status) {
-        stream.endsWith(status);
+        stream.onEnd(status);
         close();
         end.accept(status);
     }

@@ -56,7 +56,7 @@ class LazyEncodingTest {
         for (Message message : List.of(whole, lazy)) {
             assertThat(read(GrpcWriter.lazyFrames(List.of(op, message)), pieceBytes))
                     .isEqualTo(GrpcWriter.frames(List.of(op, whole)));
-            assertThat(read(JsonWriter.lazyOnly(message), pieceBytes)).isEqualTo(JsonWriter.only(whole));
+            assertThat(read(JsonWriter.lazyUnary(message), pieceBytes)).isEqualTo(JsonWriter.unary(whole));
             assertThat(read(JsonWriter.lazyLine(message), pieceBytes)).isEqualTo(JsonWriter.line(whole));
             assertThat(JsonWriter.lazyLine(message).count())
                     .isEqualTo(JsonWriter.line(whole).remaining());

@@ -25,7 +25,7 @@ public final class EchoServer implements AutoCloseable {
     private final ApiServer server;
 
     public EchoServer() throws IOException {
-        this(ApiLimits.DEFAULT.rpc().resetsPerSecond(), ApiLimits.DEFAULT.idle());
+        this(ApiLimits.DEFAULT.rpc().resetsPerSecond(), ApiLimits.DEFAULT.idleTimeout());
     }
 
     public EchoServer(int resetsPerSecond, Duration idle) throws IOException {

@@ -117,7 +117,7 @@ public final class ConnectionOptions {
      * @throws IllegalArgumentException with a message for the user
      */
     List<Endpoint> endpoints() {
-        if (present(discoverySrv, "ETCDCTL_DISCOVERY_SRV").isPresent()) {
+        if (nonBlank(discoverySrv, "ETCDCTL_DISCOVERY_SRV").isPresent()) {
             throw new IllegalArgumentException(
                     "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]");
         }
@@ -148,7 +148,7 @@ public final class ConnectionOptions {
         if (files.isNeededFor(endpoints())) {
             options = options.withTls(files.context());
         }
-        Optional<String> user = present(username, "ETCDCTL_USERNAME");
+        Optional<String> user = nonBlank(username, "ETCDCTL_USERNAME");
         if (user.isPresent()) {
             options = options.withCredentials(credentials(user.get(), "Password: ", console));
         }
@@ -160,9 +160,9 @@ public final class ConnectionOptions {
 
     private TlsFiles tlsFiles() {
         return new TlsFiles(
-                present(caFile, "ETCDCTL_CA_FILE").map(Path::of),
-                present(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
-                present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
+                nonBlank(caFile, "ETCDCTL_CA_FILE").map(Path::of),
+                nonBlank(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
+                nonBlank(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
     }
 
     /** Parses {@code NAME[:PASSWORD]}, prompting for the password if it is omitted. */
@@ -176,19 +176,19 @@ public final class ConnectionOptions {
     /** Returns the configured endpoints. The option takes precedence over the environment variables. */
     private Optional<String> configuredEndpoints() {
         return Stream.of(
-                        present(endpoints),
-                        present(environment.get("ETCDCTL_ENDPOINTS")),
-                        present(environment.get("ETCDCTL_ENDPOINT")),
-                        present(environment.get("ETCDCTL_PEERS")))
+                        nonBlank(endpoints),
+                        nonBlank(environment.get("ETCDCTL_ENDPOINTS")),
+                        nonBlank(environment.get("ETCDCTL_ENDPOINT")),
+                        nonBlank(environment.get("ETCDCTL_PEERS")))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<String> present(@Nullable String option, String variable) {
-        return present(option).or(() -> present(environment.get(variable)));
+    private Optional<String> nonBlank(@Nullable String option, String variable) {
+        return nonBlank(option).or(() -> nonBlank(environment.get(variable)));
     }
 
-    private static Optional<String> present(@Nullable String text) {
+    private static Optional<String> nonBlank(@Nullable String text) {
         return Optional.ofNullable(text).filter(t -> !t.isBlank());
     }
 }

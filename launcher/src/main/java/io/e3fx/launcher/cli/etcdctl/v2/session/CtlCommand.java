@@ -124,28 +124,30 @@ public final class CtlCommand implements Callable<Integer> {
     }
 
     /** Runs a key command, after discovering the endpoints of all members as etcdctl does. */
-    public int keys(Work work) throws InterruptedException {
-        return connected(work, Mode.KEYS);
+    public int runKeyCommand(Work work) throws InterruptedException {
+        return connectAndRun(work, Mode.KEYS);
     }
 
     /** Runs a key command whose first argument must be an existing key. Prints a hint if the key exists only in v3. */
-    public int existingKey(List<String> arguments, Work work) throws InterruptedException {
+    public int runExistingKeyCommand(List<String> arguments, Work work) throws InterruptedException {
         requiredKey = arguments.stream().findFirst();
-        return keys(work);
+        return runKeyCommand(work);
     }
 
     /** Runs a member, user or role command. etcdctl prints shorter errors for these. */
-    public int cluster(Work work) throws InterruptedException {
-        return connected(work, Mode.CLUSTER);
+    public int runClusterCommand(Work work) throws InterruptedException {
+        return connectAndRun(work, Mode.CLUSTER);
     }
 
     /** Runs a command on one named user or role. Fails with {@code problem} unless there is exactly one argument. */
-    public int named(List<String> words, String problem, NamedWork work) throws InterruptedException {
-        return words.size() == 1 ? cluster(session -> work.run(session, words.getFirst())) : usageError(problem);
+    public int runWithName(List<String> words, String problem, NamedWork work) throws InterruptedException {
+        return words.size() == 1
+                ? runClusterCommand(session -> work.run(session, words.getFirst()))
+                : usageError(problem);
     }
 
     /** Prints the result of a user or role command, and returns the success status. */
-    public int done(String line) {
+    public int succeed(String line) {
         console.out().println(line);
         return CtlExitCode.OK;
     }
@@ -164,11 +166,11 @@ public final class CtlCommand implements Callable<Integer> {
     }
 
     /** Runs a command against the given endpoints, without discovering the other members. */
-    public int given(Work work) throws InterruptedException {
-        return connected(work, Mode.GIVEN);
+    public int runOnGivenEndpoints(Work work) throws InterruptedException {
+        return connectAndRun(work, Mode.GIVEN);
     }
 
-    private int connected(Work work, Mode mode) throws InterruptedException {
+    private int connectAndRun(Work work, Mode mode) throws InterruptedException {
         List<Endpoint> given;
         ClientOptions options;
         try {
@@ -179,7 +181,7 @@ public final class CtlCommand implements Callable<Integer> {
             return CtlExitCode.BAD_ARGUMENTS;
         }
         if (connection.noSync() || mode == Mode.GIVEN) {
-            return work(work, mode, given, options);
+            return runOnEndpoints(work, mode, given, options);
         }
         debug("start to sync cluster using endpoints(" + joined(given, ",") + ")");
         List<Endpoint> endpoints = given;
@@ -197,13 +199,13 @@ public final class CtlCommand implements Callable<Integer> {
             return CtlExitCode.BAD_CONNECTION;
         }
         if (endpoints.isEmpty()) {
-            return nothingPublished(given);
+            return reportNoEndpoints(given);
         }
         debug("got endpoints(" + joined(endpoints, ",") + ") after sync");
-        return work(work, mode, endpoints, options);
+        return runOnEndpoints(work, mode, endpoints, options);
     }
 
-    private int work(Work work, Mode mode, List<Endpoint> endpoints, ClientOptions options)
+    private int runOnEndpoints(Work work, Mode mode, List<Endpoint> endpoints, ClientOptions options)
             throws InterruptedException {
         debug("Cluster-Endpoints: " + joined(endpoints, ", "));
         try (V2Client client = new V2Client(endpoints, options)) {
@@ -257,7 +259,7 @@ public final class CtlCommand implements Callable<Integer> {
         return new CtlSession(client, connection.totalTimeout());
     }
 
-    private int nothingPublished(List<Endpoint> given) {
+    private int reportNoEndpoints(List<Endpoint> given) {
         console.err().println("etcd cluster has no published client endpoints.");
         console.err()
                 .println("Try '--no-sync' if you want to access non-published client endpoints("

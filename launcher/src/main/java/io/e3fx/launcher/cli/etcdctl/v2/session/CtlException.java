@@ -22,11 +22,11 @@ public final class CtlException extends Exception {
         this.problem = problem;
     }
 
-    public static CtlException arguments(String problem) {
+    public static CtlException badArguments(String problem) {
         return new CtlException(Kind.ARGUMENTS, problem);
     }
 
-    static CtlException deadline() {
+    static CtlException deadlineExceeded() {
         return new CtlException(Kind.DEADLINE, "context deadline exceeded");
     }
 

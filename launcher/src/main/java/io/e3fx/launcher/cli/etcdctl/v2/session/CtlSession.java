@@ -24,14 +24,14 @@ public record CtlSession(V2Client client, Duration totalTimeout) {
     /** Sends the request, and cancels it when the total timeout expires. */
     public <T> T send(Request<T> request) throws EtcdException, CtlException, InterruptedException {
         if (!totalTimeout.isPositive()) {
-            throw CtlException.deadline();
+            throw CtlException.deadlineExceeded();
         }
         FutureTask<T> response = new FutureTask<>(() -> request.send(client));
         Thread.ofVirtual().start(response);
         try {
             return response.get(totalTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw CtlException.deadline();
+            throw CtlException.deadlineExceeded();
         } catch (ExecutionException e) {
             switch (e.getCause()) {
                 case EtcdException rejected -> throw rejected;

@@ -30,32 +30,32 @@ public record Output(Console console, String format) {
         return format.equals(SIMPLE);
     }
 
-    public void read(Reply<V2Node> reply) {
-        response(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
+    public void printNode(Reply<V2Node> reply) {
+        printResponse(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
     }
 
-    public void changed(Reply<V2Response> reply) {
-        response(reply);
+    public void printChange(Reply<V2Response> reply) {
+        printResponse(reply);
     }
 
     /** Prints a change. The simple format omits changes to directories. */
-    public void changedKey(Reply<V2Response> reply) {
+    public void printKeyChange(Reply<V2Response> reply) {
         if (!isSimple() || !reply.value().node().isDirectory()) {
-            response(reply);
+            printResponse(reply);
         }
     }
 
     /** Prints a change to a directory, except in the simple format. */
-    public void changedDirectory(Reply<V2Response> reply) {
+    public void printDirectoryChange(Reply<V2Response> reply) {
         if (!isSimple()) {
-            response(reply);
+            printResponse(reply);
         }
     }
 
     /** Prints all keys under a directory, or the key itself if the node is not a directory. */
-    public void listing(Reply<V2Node> reply, Slash slash) {
+    public void printListing(Reply<V2Node> reply, Slash slash) {
         if (!isSimple()) {
-            read(reply);
+            printNode(reply);
             return;
         }
         PrintStream out =
@@ -92,21 +92,21 @@ public record Output(Console console, String format) {
         return node.value().map(Bytes::text).orElse("");
     }
 
-    private void response(Reply<V2Response> reply) {
+    private void printResponse(Reply<V2Response> reply) {
         switch (format) {
-            case SIMPLE -> simple(reply.value());
-            case "extended" -> extended(reply);
+            case SIMPLE -> printSimple(reply.value());
+            case "extended" -> printExtended(reply);
             case "json" -> console.out().println(JsonOutput.response(reply.value()));
             default -> console.err().println("Unsupported output format: " + format);
         }
     }
 
-    private void simple(V2Response event) {
+    private void printSimple(V2Response event) {
         console.out()
                 .println(event.action() == Action.DELETE ? "PrevNode.Value: " + prevValue(event) : value(event.node()));
     }
 
-    private void extended(Reply<V2Response> reply) {
+    private void printExtended(Reply<V2Response> reply) {
         V2Response event = reply.value();
         V2Node node = event.node();
         StringBuilder text = new StringBuilder();

@@ -34,18 +34,18 @@ public final class PeerUrls {
         try {
             url = new URI(text);
         } catch (URISyntaxException e) {
-            throw CtlException.arguments("not a URL: " + text);
+            throw CtlException.badArguments("not a URL: " + text);
         }
         if (url.getScheme() == null || !SCHEMES.contains(url.getScheme())) {
-            throw CtlException.arguments("URL scheme must be http, https, unix, or unixs: " + text);
+            throw CtlException.badArguments("URL scheme must be http, https, unix, or unixs: " + text);
         }
         if (!HOST_AND_PORT
                 .matcher(Objects.requireNonNullElse(url.getRawAuthority(), ""))
                 .matches()) {
-            throw CtlException.arguments("URL address does not have the form \"host:port\": " + text);
+            throw CtlException.badArguments("URL address does not have the form \"host:port\": " + text);
         }
         if (!url.getRawPath().isEmpty()) {
-            throw CtlException.arguments("URL must not contain a path: " + text);
+            throw CtlException.badArguments("URL must not contain a path: " + text);
         }
         return url;
     }

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import javax.imageio.ImageIO;
 
 /**
- * Renders the application icon from its vector source: PNGs for the jar (16 to 512), and 1024, .ico and .icns for
- * packaging. Run by the build: {@code java AppIcons.java SOURCE.svg RESOURCE_FOLDER PACKAGING_FOLDER}.
+ * Renders the application icon from its SVG source. Writes PNGs of 16 to 512 pixels for the jar. For packaging, writes
+ * a 1024-pixel PNG, an .ico file and an .icns file. The build runs it as {@code java AppIcons.java SOURCE.svg
+ * RESOURCE_FOLDER PACKAGING_FOLDER}.
  */
 final class AppIcons {
 

@@ -34,7 +34,9 @@ public final class AotTrainingRun extends Application {
     private static final TreePath KEY = TreePath.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
 
-    /** Limits the training run to one minute. Giving up is safe, because the app can start without the cache. */
+    /**
+     * Limits the training run to one minute. Aborting the run is safe, because the app can start without the AOT cache.
+     */
     private static final int MAX_PERIODS = 1_200;
 
     /** The start of a port range that other programs are unlikely to use. */

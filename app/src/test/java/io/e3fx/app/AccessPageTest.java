@@ -29,7 +29,7 @@ class AccessPageTest extends KitWindow {
     }
 
     @Test
-    void followsPermissionToItsRoleAndRevokesIt() {
+    void navigatesFromUserToRoleAndRevokesPermission() {
         openAsRoot(access(ApiVersion.V3));
         assertThat(driver.texts()).contains("User bob", "Prefix /app/", "Read and write");
         driver.click("#accounts-granted .hyperlink");

@@ -121,7 +121,7 @@ class AppLocalClusterIT {
                 .contains("good evening");
 
         send(new ClusterCommand.Down());
-        // The app has released the cluster, so the next command does not have to wait.
+        // The app must have released the cluster by the time Down returns, so that the next command need not wait.
         assertThat(known().readStatus().ownership()).isEqualTo(ClusterStatus.Ownership.NONE);
     }
 

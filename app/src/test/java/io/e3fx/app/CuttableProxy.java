@@ -83,7 +83,10 @@ public final class CuttableProxy implements AutoCloseable {
         dropsResponse = condition;
     }
 
-    /** Sets the function that decides the fate of each chunk read from a client, decoded as ISO 8859-1. */
+    /**
+     * Sets the function that chooses the action for each chunk of data from a client. The function receives the chunk
+     * decoded as ISO 8859-1.
+     */
     public void interceptRequests(Function<String, ProxyAction> decision) {
         policy = decision;
     }
@@ -122,12 +125,12 @@ public final class CuttableProxy implements AutoCloseable {
         notifyAll();
     }
 
-    /** The number of socket reads from clients so far. */
+    /** Returns how many chunks of data the proxy has read from clients. */
     synchronized int requestReads() {
         return requestReads;
     }
 
-    /** The number of socket reads from the member so far. */
+    /** Returns how many chunks of data the proxy has read from the member. */
     synchronized int responseReads() {
         return responseReads;
     }

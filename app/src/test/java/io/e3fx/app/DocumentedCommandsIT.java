@@ -29,7 +29,7 @@ class DocumentedCommandsIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
-    /** The programs that run until Ctrl+C, each with a command that succeeds once it is ready. */
+    /** Maps each program that runs until Ctrl+C to a shell command that checks whether the program is ready. */
     private static final Map<String, String> LONG_RUNNING = Map.of(
             "./e3fx", "jcmd $! GC.class_histogram | grep -q shell.WelcomePage",
             "./e3fx up", "grep -q 'Ctrl+C stops all members' shown");

@@ -33,7 +33,7 @@ abstract class Driver {
 
     static final Duration DEADLINE = Duration.ofSeconds(20);
 
-    /** A window with more tab stops than this would be unusable by keyboard. */
+    /** The maximum number of Tab presses to reach a control. A window that needs more would be unusable by keyboard. */
     private static final int MAX_TAB_STOPS = 80;
 
     private final FxRobot robot;

@@ -111,7 +111,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void searchAtPastRevisionMarksKeysChangedSince() {
+    void searchAtPastRevisionMarksKeysThatChangedLater() {
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.advance(Duration.ofSeconds(1));
         put("/app/one", "changed");
@@ -124,7 +124,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void deletingSelectedResultKeepsNewChildKey() {
+    void deletingSearchResultKeepsChildKeyCreatedAfterSearch() {
         selectResults("one", 1);
         put("/app/one/below", "kept");
         driver.expect("the value", () -> driver.value().equals("port=1"));

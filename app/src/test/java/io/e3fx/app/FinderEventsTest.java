@@ -37,7 +37,7 @@ class FinderEventsTest {
     }
 
     @Test
-    void overridesEveryEventThatJavaFxHandles() {
+    void overridesEveryMethodOfJavaFxEventHandler() {
         Class<?> toolkit = Application.GetApplication().getEventHandler().getClass();
 
         assertThat(FinderEvents.class)

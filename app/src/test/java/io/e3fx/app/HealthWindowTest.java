@@ -60,7 +60,7 @@ class HealthWindowTest extends KitWindow {
     }
 
     @Test
-    void readOnlyConnectionShowsNospaceButCannotReclaim() throws Exception {
+    void readOnlyConnectionShowsNospaceAlarmButCannotReclaimSpace() throws Exception {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
         driver.advance(Duration.ofSeconds(1));

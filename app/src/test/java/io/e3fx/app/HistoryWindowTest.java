@@ -86,7 +86,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void draftSurvivesTimeTravelAndDetectsConcurrentChange() {
+    void draftSurvivesBrowsingPastRevisionAndShowsConcurrentChange() {
         put("/a", "first");
         put("/a", "second");
         connect();
@@ -199,8 +199,8 @@ class HistoryWindowTest extends KitWindow {
         openRevision("2");
         driver.advance(Duration.ofSeconds(2));
 
-        // Compute the cost from each watch's start revision, because etcd scans all later revisions even if the client
-        // stops reading.
+        // Count the overwrites that etcd would scan. It scans every revision from a watch's start revision on, even if
+        // the client stops reading.
         long scannedOverwrites = cluster.traffic().takeRequests().stream()
                 .flatMap(request -> request.message().stream())
                 .mapToLong(message -> message instanceof WatchRequest watch && watch.hasCreateRequest()
@@ -214,7 +214,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void oneManualSearchReadsPastLargeValuesAndMarksOlderChanges() {
+    void searchingFurtherOnceMarksOlderChangesDespiteLargeValues() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         IntStream.range(0, 1000).forEach(i -> put("/busy", i < 990 ? "" : "x".repeat(900_000)));
@@ -410,7 +410,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void reportAfterRestoreShowsCommonDirectoryOfKeys() {
+    void restoreReportNamesCommonDirectoryOfKeys() {
         put("/mail/a/x", "1");
         put("/mail/b", "2");
         cluster.deletePrefix("/mail/");
@@ -509,7 +509,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void wideningScopeRestartsDeletedKeySearchFromNewestRevisions() {
+    void deletedKeySearchRestartsAtNewestRevisionWhenScopeIsWidened() {
         put("/app/kept", "1");
         IntStream.range(0, 10_001).forEach(_ -> put("/busy", ""));
         connect();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ImportExportWindowTest extends KitWindow {
 
     @Test
-    void importPreviewsChangesAndSkipsKeysModifiedSince() throws Exception {
+    void importShowsPreviewAndSkipsKeysModifiedAfterIt() throws Exception {
         put("/app/a", "1");
         put("/app/b", "1");
         put("/app/same", "x");

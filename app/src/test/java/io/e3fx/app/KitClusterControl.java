@@ -73,8 +73,8 @@ final class KitClusterControl implements ClusterControl {
     }
 
     /**
-     * Blocks the next start until the test completes the returned future, either with a failure or with an empty value
-     * that lets the members start.
+     * Makes the next start block until the test completes the returned future. An empty value lets the members start; a
+     * failure outcome makes the start fail.
      */
     CompletableFuture<Optional<Outcome>> holdStart() {
         startup = new CompletableFuture<>();

@@ -26,7 +26,7 @@ import javafx.stage.Window;
  */
 public final class LayoutCheck {
 
-    /** The WCAG 2 minimum for normal text. */
+    /** The minimum contrast ratio that WCAG 2 requires for normal text. */
     private static final double MIN_CONTRAST = 4.5;
 
     /** The tolerance for layout rounding, in pixels. */

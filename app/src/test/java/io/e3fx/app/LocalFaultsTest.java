@@ -97,7 +97,7 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
-    void timeTravelDisablesExperiments() {
+    void browsingPastRevisionDisablesExperiments() {
         put("/k", "1");
         put("/k", "2");
         driver.switchTo(ApiVersion.V3);

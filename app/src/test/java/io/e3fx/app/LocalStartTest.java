@@ -67,7 +67,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void newClusterDialogDoesNotSuggestNameTakenWhileHomeTabWasHidden() throws Exception {
+    void newClusterDialogDoesNotSuggestNameOfJustCreatedCluster() throws Exception {
         finish(Optional.empty());
         LocalClusterControl.create(clusterFolder, ClusterSpec.ANY);
 

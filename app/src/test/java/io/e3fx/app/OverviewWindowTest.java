@@ -107,7 +107,7 @@ class OverviewWindowTest extends KitWindow {
 
     @ParameterizedTest
     @CsvSource({"overview, #maintenance-RECLAIM, 3", "access, #accounts-ADD_USER, 1", "storage, #storage-scan, 1"})
-    void disablesButtonDuringOutageAndReenablesItAfterwards(String page, String button, int size) {
+    void disablesPageActionDuringOutageAndReenablesItAfterwards(String page, String button, int size) {
         cluster = kit.cluster(size);
         connect();
         driver.open(page);

@@ -541,7 +541,9 @@ class Pictures {
         picture("stopped");
     }
 
-    /** Whether the named bundle text is shown, with any values in its placeholders. */
+    /**
+     * Whether the UI shows the resource bundle text with this name. The values in the text's placeholders are ignored.
+     */
     private boolean showsText(String name) {
         return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))
                 .max(Comparator.comparingInt(String::length))

@@ -31,7 +31,7 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void treeShowsFourteenRowsAboveDrawer() {
+    void treeStillShowsFourteenRowsWhenDrawerIsOpen() {
         driver.expect("the keys", () -> driver.isInTree("/k29"));
         driver.click("#tool-changes");
         driver.expect(
@@ -92,8 +92,8 @@ class RailTest extends KitWindow {
     }
 
     /**
-     * The app replaces its connection after authentication is enabled, for example. That must not resize the details
-     * pane.
+     * The app sometimes replaces its connection, for example after authentication is enabled. Doing so must not resize
+     * the details pane.
      */
     @Test
     void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {

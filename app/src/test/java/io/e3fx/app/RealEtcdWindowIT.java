@@ -209,8 +209,8 @@ class RealEtcdWindowIT {
     }
 
     /**
-     * The app must recover even though its auth token predates the restore. etcd does not reject such a token, but
-     * blocks the request until it reaches the Raft index in the token.
+     * The app must recover even though its auth token predates the restore. etcd does not reject such a token. It
+     * blocks the request until the cluster reaches the Raft index stored in the token.
      */
     @Test
     void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {

@@ -151,7 +151,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void cancelDuringCheckSendsNothing() {
+    void cancellingDuringHealthCheckDoesNotRemoveMember() {
         show(5);
         begin("REMOVE", 2);
         cluster.member("m2").lag();
@@ -200,7 +200,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void isDisabledWhileReadOnly() {
+    void addMemberIsDisabledWhileReadOnly() {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.open("overview");
         expect("Add member");
@@ -220,7 +220,7 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void isDisabledForV2() {
+    void addMemberIsDisabledForV2() {
         openPage(ApiVersion.V2);
         driver.open("overview");
         expect("need the v3 API");

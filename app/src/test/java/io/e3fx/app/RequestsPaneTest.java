@@ -118,7 +118,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void undoesCurlWriteThatEndsAfterTheDialogHasClosed() {
+    void undoesCurlWriteThatCompletesAfterDialogHasClosed() {
         put("/a", "1");
         openDialog(access(ApiVersion.V3));
         var response = cluster.traffic().holdNextResponse(SentRequest.named("DeleteRange"));
@@ -134,7 +134,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void explainsCompactionAndAuthenticationBeforeRunningThem() {
+    void warnsBeforeCompactingOrTogglingAuth() {
         openDialog(access(ApiVersion.V3));
 
         run("auth disable");

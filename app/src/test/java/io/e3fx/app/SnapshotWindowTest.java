@@ -29,7 +29,7 @@ class SnapshotWindowTest extends KitWindow {
     private static final int CHECKSUM_BYTES = 32;
 
     @Test
-    void restoresACompactedPrefixFromASnapshotAndUndoesIt() throws Exception {
+    void restoresDeletedPrefixFromSnapshotAndUndoesTheRestore() throws Exception {
         put("/app/config", "first");
         put("/app/config", "second");
         callKv("put", "{\"key\":\"" + BINARY_KEY + "\",\"value\":\"/wA=\"}");

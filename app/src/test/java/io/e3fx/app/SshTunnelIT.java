@@ -169,7 +169,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void wrongCertificateNameFailsCheck() throws Exception {
+    void connectionCheckReportsHostnameMismatch() throws Exception {
         assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
                 .contains(new ConnectionFinding.HostnameMismatch("localhost", List.of("127.0.0.1")));
     }
@@ -227,7 +227,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void sessionUsesTunnelReconnectsAndStopsSsh() throws Exception {
+    void sessionReconnectsThroughTunnelAndStopsSshOnClose() throws Exception {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
         try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {

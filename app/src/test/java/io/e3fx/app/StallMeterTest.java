@@ -59,7 +59,8 @@ class StallMeterTest {
 
     private static void keepBusy(AtomicBoolean isBusy, Thread sampler) {
         isBusy.set(true);
-        // Wait until the sampler has captured this thread's stack. Only then does it enter the WAITING state.
+        // Wait until the sampler has captured this thread's stack. The sampler enters the WAITING state only after
+        // that.
         await(() -> sampler.getState() == Thread.State.WAITING);
         long end = System.nanoTime() + STALL.toNanos();
         while (System.nanoTime() < end) {

@@ -39,7 +39,7 @@ class StorageWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         assertThat(prefixes()).containsExactly("/registry/", "/config/", "/leader");
-        // On the headless platform, clicking a column header does not sort the table.
+        // Set the sort order directly, because clicking a column header does not sort on the headless platform.
         driver.robot()
                 .interact(() -> table().getSortOrder().add(table().getColumns().get(1)));
         driver.expect("ascending sizes", () -> prefixes().equals(List.of("/leader", "/config/", "/registry/")));
@@ -75,7 +75,7 @@ class StorageWindowTest extends KitWindow {
     }
 
     @Test
-    void outageKeepsLastDatabaseSizeAndOutdatedLabel() {
+    void stillShowsDatabaseSizeAndOutdatedLabelDuringOutage() {
         connect();
         driver.click("#page-storage");
         driver.click("#storage-scan");

@@ -35,7 +35,7 @@ class TimelineWindowTest extends KitWindow {
     }
 
     @Test
-    void showsFailoverPartitionAndWriteGap(FxRobot robot) {
+    void showsFailoverAndPartitionAndWriteOutage(FxRobot robot) {
 
         driver.click("#start-local");
         driver.requireLive(ApiVersion.V3);
@@ -51,7 +51,7 @@ class TimelineWindowTest extends KitWindow {
                         && view().leader().isPresent());
         OptionalLong revision = view().etcdIndex();
 
-        // The history is recorded even while the timeline is hidden.
+        // Kill the leader while the timeline is hidden. The timeline must record the failover without redrawing.
         String killed = view().leader().orElseThrow().name();
         driver.open("overview");
         long drawCount = FxExtension.onFx(chart::drawCount);
@@ -111,7 +111,7 @@ class TimelineWindowTest extends KitWindow {
                 driver.robot().lookup("#timeline-events").queryListView().getItems()));
     }
 
-    /** Whether an event matches, even one that is scrolled out of view. */
+    /** Whether the timeline lists an event whose text matches the pattern, including events scrolled out of view. */
     private boolean lists(String pattern) {
         ListView<Object> list = driver.robot().lookup("#timeline-events").queryListView();
         ListCell<Object> cell = list.getCellFactory().call(list);

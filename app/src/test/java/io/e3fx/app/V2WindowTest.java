@@ -130,7 +130,7 @@ class V2WindowTest extends KitWindow {
     }
 
     @Test
-    void reloadsSilentlyWhenTheWatchIndexWasCleared() {
+    void reloadsSilentlyWhenWatchFallsBehindEventHistory() {
 
         for (int number = 10; number < 70; number++) {
             cluster.putV2("/open/inner/key" + number, "1");

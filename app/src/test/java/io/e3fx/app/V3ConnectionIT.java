@@ -78,8 +78,8 @@ class V3ConnectionIT {
         V3Client client = impatientClient(proxy);
         WatchStream watch = client.keys().follow(TreePath.ROOT, 0);
 
-        // Wait for two ping responses, so that the watch is idle for longer than the idle timeout. Pings are two thirds
-        // of that timeout apart.
+        // Keep the watch idle for longer than the idle timeout. Waiting for two ping responses is enough, because the
+        // ping interval is two thirds of that timeout.
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");
@@ -99,7 +99,8 @@ class V3ConnectionIT {
         Maintenance maintenance = impatientClient(proxy).maintenance();
         maintenance.status(endpoint);
 
-        // The response is held back until the client has sent its request and at least three pings.
+        // Simulate a defragmentation that outlasts the idle timeout: hold back the response until the client has sent
+        // its request and at least three pings.
         int before = proxy.requestReads();
         proxy.holdResponsesUntil(() -> proxy.requestReads() >= before + 5);
         maintenance.defragment(endpoint);
@@ -294,7 +295,7 @@ class V3ConnectionIT {
     }
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
-        // List the root first, as the Refresh command does.
+        // List the root first, as the Refresh command does, because that reloads the user's permissions.
         assertThat(session.keys().findInTree(TreePath.ROOT)).isPresent();
         return session.keys().subtree(TreePath.ROOT, OperationLimits.defaults().readBounds(), _ -> {}).keys().stream()
                 .map(KeyNode::path)

@@ -491,7 +491,8 @@ class V3WindowTest extends KitWindow {
         driver.expect("it stays behind the conflict", () -> driver.shows("1 more"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put gets revision 3, the same revision that the app's save had before the restore.
+        // This put reuses revision 3, on which the draft from before the restore is based. Saving the draft must report
+        // a conflict even though the revisions match.
         put("/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()

@@ -97,7 +97,10 @@ class WindowBenchmark {
         member.close();
     }
 
-    /** The app should take at most twice as long as etcdctl's first page, plus 200 ms (medians of five runs). */
+    /**
+     * Compares the app's listing time with the time that etcdctl needs to read the first page of keys. The app should
+     * take at most twice as long, plus 200 ms. Both times are medians of five runs.
+     */
     @Test
     @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
     void measuresListingOfAMillionKeysOnRealEtcd() throws Exception {

@@ -140,8 +140,8 @@ class WindowOnDisplay {
         List<Path> before = dragFolders();
         Point2D row = middle(driver.label("key"));
         drag(row, row.add(60, 0));
-        // The system reports a drop that nothing accepts as if the drag had left the window. Wait to see whether the
-        // app mistakenly writes a file.
+        // Wait to see whether the app wrongly writes a file. That could happen because the system reports an unaccepted
+        // drop in the same way as a drag out of the window.
         Frames.await(90);
         assertThat(dragFolders()).isSubsetOf(before);
     }

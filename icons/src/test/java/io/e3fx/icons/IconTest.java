@@ -33,7 +33,7 @@ class IconTest {
     }
 
     @Test
-    void changingIconGivesSameViewAsCreatingItWithThatIcon() {
+    void viewWithChangedIconMatchesNewlyCreatedView() {
         IconView changed = new IconView(Icon.KEY);
         changed.show(Icon.DIRECTORY);
         IconView made = new IconView(Icon.DIRECTORY);

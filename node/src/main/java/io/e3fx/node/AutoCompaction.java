@@ -17,8 +17,8 @@ final class AutoCompaction {
     private static final int SLACK_DIVISOR = 10;
 
     /**
-     * The history is compacted to free space only if it takes at least 1% of the quota. Otherwise a nearly full store
-     * would be compacted constantly, which would cancel every lagging watch.
+     * The history must take at least 1% of the quota before it is compacted to free space. Without this minimum, a
+     * nearly full store would be compacted constantly, which would cancel every lagging watch.
      */
     private static final int MIN_GAIN_DIVISOR = 100;
 

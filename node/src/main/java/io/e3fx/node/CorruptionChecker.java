@@ -80,8 +80,10 @@ final class CorruptionChecker implements AutoCloseable {
 
     /**
      * Stops this member if its hash differs from a peer's, unless a majority has the same hash as this member. Does not
-     * block. Call only after the member has caught up, because an old membership may list peers that have diverged
-     * since {@code --force-new-cluster}.
+     * block.
+     *
+     * <p>Call this only after the member has caught up. Until then, its membership may list former peers that
+     * {@code --force-new-cluster} has removed, and their data may have diverged since.
      *
      * @param maxDelay after this time, startup continues while the check runs in the background
      * @param proceed continues startup; not called if a mismatch is found within {@code maxDelay}
@@ -128,8 +130,8 @@ final class CorruptionChecker implements AutoCloseable {
     }
 
     /**
-     * If this member is the leader, compares hashes at the last compacted revision, unless all members have already
-     * agreed on it. Blocks.
+     * Compares the members' hashes at the last compacted revision. Does nothing if this member is not the leader, or if
+     * all hashes have already matched at that revision. Blocks.
      */
     void checkCompaction() {
         State state = consensus.applied().state();

@@ -33,7 +33,10 @@ record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members)
                 .toList();
     }
 
-    /** The member IDs for CORRUPT alarms. As in etcd 3.6, 0 stands for the whole cluster if no majority agrees. */
+    /**
+     * Returns the IDs of the members for which to raise a CORRUPT alarm. If no majority shares a hash, returns the
+     * single ID 0, which stands for the whole cluster, as in etcd 3.6.
+     */
     List<Long> alarmIds() {
         List<MemberId> suspects = suspects();
         return suspects.size() == byMember.size()

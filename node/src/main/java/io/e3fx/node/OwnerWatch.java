@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
 
-    /** The interval for polling the marker and lock files. It is short, because the check is cheap. */
+    /**
+     * How often a detached member checks its detach marker file and the owner's lock file. The interval is short,
+     * because the check is cheap.
+     */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private OwnerWatch() {}

@@ -26,7 +26,7 @@ final class PeriodicProposals implements AutoCloseable {
     /** The tick interval. As in etcd, a v2 key is deleted within 0.5 s of its expiration (recorded case ttl-expiry). */
     private static final Duration TICK = Duration.ofMillis(500);
 
-    /** The tick interval while compaction is freeing memory or writes may fill the quota. */
+    /** The shorter tick interval, used while compaction is freeing memory or while writes may soon fill the quota. */
     private static final Duration FAST_TICK = Duration.ofMillis(20);
 
     /** The cluster version, as etcd 3.4 reports it. */
@@ -53,8 +53,8 @@ final class PeriodicProposals implements AutoCloseable {
     /**
      * Creates an instance that is idle until {@link #start}.
      *
-     * @param publication this member's attributes
-     * @param published called when this member has applied the publication
+     * @param publication the command that publishes this member's attributes
+     * @param published called when this member has applied that command
      */
     PeriodicProposals(
             Consensus consensus,

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * and proposes the entries that make all members free the compacted history. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
-    /** How long after a write the store counts as growing, so that the quota is checked more often. */
+    /** For this long after a write, the leader checks the store's size against the quota more often. */
     private static final Duration BURST = Duration.ofSeconds(1);
 
     private final Consensus consensus;

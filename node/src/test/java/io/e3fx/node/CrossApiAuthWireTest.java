@@ -104,7 +104,7 @@ class CrossApiAuthWireTest {
         "PUT, /v2/members/1",
         "DELETE, /v2/members/1"
     })
-    void v2ChangeRequiresTheV3Root(String method, String path) throws IOException {
+    void v2AuthAndMemberChangesRequireV3RootUser(String method, String path) throws IOException {
         enable("v3");
 
         RawClient.Response denied = send(method, path, "{}", "");
@@ -132,7 +132,10 @@ class CrossApiAuthWireTest {
         assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body()).contains("invalid auth token");
     }
 
-    /** The "auth is not enabled" error makes clients continue without a token, so they can still access v3 keys. */
+    /**
+     * With only v2 auth enabled, v3 keys must remain accessible. So a v3 login fails with "authentication is not
+     * enabled", which makes clients continue without a token.
+     */
     @ParameterizedTest
     @CsvSource({"root:v3", "ann:v2", "unknown:v2"})
     void v3LoginReportsAuthDisabledUnlessCallerIsV2Root(String user) throws IOException {

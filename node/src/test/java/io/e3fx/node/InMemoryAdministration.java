@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A fake for a single member. Every operation succeeds unless a failure is injected. */
+/** A fake {@code Administration} of a single member. Every operation succeeds unless a failure is injected. */
 public final class InMemoryAdministration implements Administration {
     public static final MemberId FOLLOWER = new MemberId(0xabc);
 

@@ -145,7 +145,7 @@ public final class InMemoryNode implements AutoCloseable {
                 ApiSettings.Access.DEFAULT);
     }
 
-    /** The clock for peer faults stands still, so they never expire. */
+    /** Sets up fault injection. Peer faults get a stopped clock, so they never expire. */
     private static FaultInjection faultInjection() {
         return new FaultInjection(new Faults(() -> 0), new ClientFaults(), new ShiftedClock(InstantSource.system()));
     }

@@ -34,7 +34,7 @@ class LargeRequestsTest {
     private Path folder;
 
     @Test
-    void replicatesLargeRequestsAndRestartsWithDefaultLimit() throws Exception {
+    void largeValuesReplicateAndSurviveRestartWithDefaultLimit() throws Exception {
         try (StartedNode one = start(0, RAISED);
                 StartedNode two = start(1, RAISED)) {
             put(one.awaitReady(), "a", VALUE);

@@ -32,7 +32,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void exitsWhenPipeCloses() throws Exception {
+    void memberExitsWhenPipeFromOwnerCloses() throws Exception {
         OwnerWatch.await(InputStream.nullInputStream(), Optional.empty(), INTERVAL);
         OwnerWatch.await(InputStream.nullInputStream(), Optional.of(stay), INTERVAL);
     }

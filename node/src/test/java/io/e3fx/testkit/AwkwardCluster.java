@@ -21,7 +21,10 @@ public enum AwkwardCluster {
     /** A healthy cluster, as the baseline. */
     TIDY(3),
 
-    /** Nothing listens at the advertised URL. */
+    /**
+     * The member listens on another port than it advertises, as with a port mapping. Nothing listens at the advertised
+     * URL.
+     */
     MAPPED_PORT(1) {
         @Override
         void arrange(Fixture fixture) {
@@ -29,7 +32,7 @@ public enum AwkwardCluster {
         }
     },
 
-    /** Another server with the same IDs listens at the advertised URL. */
+    /** An unrelated server with the same cluster and member IDs listens at the member's advertised URL. */
     TWINS(1) {
         @Override
         void arrange(Fixture fixture) {
@@ -37,7 +40,10 @@ public enum AwkwardCluster {
         }
     },
 
-    /** Like {@code TWINS} but with three members, of which the user can reach one. */
+    /**
+     * Another three-member cluster with the same IDs listens at the advertised URLs. The user can reach only one member
+     * of the real cluster.
+     */
     TWIN_CLUSTERS(3) {
         @Override
         void arrange(Fixture fixture) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the kit's etcd 3.7 with responses recorded from etcd 3.7.1. */
+/** Compares the test kit's simulation of etcd 3.7 with responses recorded from etcd 3.7.1. */
 class EtcdReleaseTest {
 
     @AutoClose

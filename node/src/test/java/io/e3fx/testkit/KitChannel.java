@@ -109,7 +109,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             call = server.call(path, start.metadata(), this::respond, this::end);
             roundtrip.toMember(() -> {
                 if (first.method().startsWith("Hash")) {
-                    // A member computes hashes on a separate thread, which the scheduler must wait for.
+                    // Make the virtual clock wait for the call, because a member computes hashes on a separate thread.
                     kit.clock().track(executed);
                 }
                 call.send(requests, start.idleTimeout().isPositive());

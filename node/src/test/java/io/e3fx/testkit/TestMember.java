@@ -170,8 +170,8 @@ public final class TestMember {
     }
 
     /**
-     * Records a heartbeat to the peer in this member's metrics. A client that cannot reach the peer learns from these
-     * metrics that it is up.
+     * Records a heartbeat to the peer in this member's metrics. From these metrics, a client can tell that the peer is
+     * up even if it cannot reach the peer.
      */
     void exchangeHeartbeat(TestMember peer) {
         if (!peer.equals(this)

@@ -37,7 +37,7 @@ class TrafficTest {
     }
 
     @Test
-    void holdsTheResponseOfAnAppliedWrite() throws Exception {
+    void appliesWriteWhileItsResponseIsHeldBack() throws Exception {
         Hold hold = cluster.traffic().holdNextResponse(SentRequest::isWrite);
         Future<?> write = kit.clock().submit(this::writeOnce);
 

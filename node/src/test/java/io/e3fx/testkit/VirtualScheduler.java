@@ -251,11 +251,12 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * Waits until all threads are idle, using two checks. Scanning the thread states finds a virtual thread as soon as
-     * it is woken, but is not atomic and can miss threads that wake each other. Counting the busy carrier threads is
-     * atomic, but omits threads that wait for a monitor.
+     * Waits until all threads are idle. Two checks are combined, because neither is enough alone. The first scans the
+     * thread states. It sees a virtual thread as soon as it is woken, but the scan is not atomic and can miss threads
+     * that wake each other. The second counts the busy carrier threads. It is atomic, but misses threads that wait for
+     * a monitor.
      *
-     * @return the activity count
+     * @return the value of the activity counter when all threads were idle
      */
     private long awaitIdle() {
         int ownCarriers = Thread.currentThread().isVirtual() ? 1 : 0;

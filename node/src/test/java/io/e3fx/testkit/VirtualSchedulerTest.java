@@ -71,7 +71,7 @@ class VirtualSchedulerTest {
     }
 
     @Test
-    void waitOnTheTestThreadAdvancesOnlyAsFarAsNeeded() throws InterruptedException {
+    void waitingOnTestThreadAdvancesClockOnlyAsFarAsNeeded() throws InterruptedException {
         CompletableFuture<Void> event = new CompletableFuture<>();
         clock.schedule(Duration.ofSeconds(3), () -> event.complete(null));
 

@@ -136,7 +136,7 @@ public final class EtcdctlOptions {
             throw new InvalidFieldException(Field.PASTED_OPTION, "ssh " + destination);
         }
         variables.putIfAbsent(Option.ENDPOINTS, "127.0.0.1:2379");
-        // ssh joins its arguments, and the remote shell splits them again.
+        // Parse the remaining words as one script, because ssh joins them and the remote shell splits them again.
         readScript(String.join(" ", words));
     }
 

@@ -16,8 +16,8 @@ import java.util.Optional;
  * Decides whether a request is rejected or needs a confirmation. Applies to etcdctl commands, curl commands and resent
  * requests alike.
  *
- * @param name etcdctl's name of the command, or else the path
- * @param summary the command as a confirmation shows it, without passwords
+ * @param name the name of the etcdctl command, or the URL path for any other request
+ * @param summary the text that the confirmation shows for the request, without passwords
  */
 record RequestRules(Page page, String name, String summary, RawRequest request, boolean isWrite) {
     RequestRules(Page page, RawRequest request) {

@@ -205,8 +205,8 @@ final class RequestRunDialog extends RequestDialog {
     }
 
     /**
-     * Previews a curl command or a resent request. Anything but a read is confirmed like a bulk change, because its
-     * effect is unknown.
+     * Previews a curl command or a resent request. Unless the request is a read, the user must confirm it like a bulk
+     * change, because the app cannot predict its effect.
      */
     private void prepare(RawRequest next, boolean hasLogin, Stream<String> remarks) {
         RequestRules rules = new RequestRules(page, next);
@@ -325,7 +325,10 @@ final class RequestRunDialog extends RequestDialog {
         Nodes.show(responseBody, false);
     }
 
-    /** Shows a command's output as it arrives. Writes fail beyond {@link #MAX_SHOWN_CHARS}, which ends a watch. */
+    /**
+     * Shows a command's output as it arrives. Once the output exceeds {@link #MAX_SHOWN_CHARS}, this stream throws an
+     * exception, which stops a running watch command.
+     */
     private final class Output extends OutputStream {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final AtomicBoolean isPosted = new AtomicBoolean();

@@ -35,7 +35,7 @@ public final class CurlParser {
 
     /** A part of the command that is ignored, because the request uses the tab's connection. */
     public enum Note {
-        /** A user or token. */
+        /** Options that supply a user or a token. */
         USER,
         /** Certificate and verification options. */
         TLS,

@@ -82,7 +82,8 @@ public final class EtcdctlCommand {
                 return Optional.of(with(words("user", verb, "--roles", String.join(",", roles)), name));
             }
         }
-        // The client's AuthCodec sends "roles" only for an existing user.
+        // Use the "roles" field to tell a password change from a new user. AuthCodec sends that field only for an
+        // existing user.
         boolean exists = change.fields().containsKey("roles");
         return Optional.of(with(words("user", exists ? "passwd" : "add"), name));
     }

@@ -10,7 +10,10 @@ public final class NativeSyntax {
 
     private NativeSyntax() {}
 
-    /** Translates a single command. A script of several steps gets a comment that names the shell it needs. */
+    /**
+     * Translates a single command to PowerShell if the system is Windows. A script of several steps is not translated;
+     * it is prefixed with a comment that says to run it in a POSIX shell.
+     */
     public static String of(String posix, OperatingSystem os) {
         if (!os.isWindows()) {
             return posix;
@@ -31,7 +34,7 @@ public final class NativeSyntax {
         if (first.length == 2) {
             return Shell.POWERSHELL.withVariable(first[0], first[1], powershell(words));
         }
-        // In Windows PowerShell, "curl" is an alias of Invoke-WebRequest.
+        // Call curl.exe explicitly, because in Windows PowerShell "curl" is an alias of Invoke-WebRequest.
         words.addFirst(first[0].equals("curl") ? "curl.exe" : first[0]);
         return Shell.POWERSHELL.line(words);
     }

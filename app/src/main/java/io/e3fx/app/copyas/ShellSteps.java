@@ -47,8 +47,8 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
     }
 
     /**
-     * Builds an etcdctl command. The shell prompts for the password in place of etcdctl if etcdctl's standard input is
-     * in use, or if a lease must be granted first.
+     * Builds an etcdctl command. Normally etcdctl prompts for the password. The shell prompts instead if data is piped
+     * to etcdctl, or if another etcdctl call must first grant a lease.
      *
      * @param program the etcdctl invocation up to the subcommand
      */

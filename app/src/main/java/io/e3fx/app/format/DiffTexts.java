@@ -14,8 +14,9 @@ import java.util.Optional;
 public record DiffTexts(String before, String after) {
 
     /**
-     * Decodes both values. If the values differ but their texts are equal, adds Kubernetes' {@code managedFields}. If
-     * the texts are still equal, returns hex dumps, except for a masked Secret.
+     * Decodes both values for a diff. If different values decode to the same text, decodes them again with Kubernetes'
+     * {@code managedFields} shown. If the texts are still equal, returns hex dumps, unless that would reveal a masked
+     * Secret.
      */
     public static DiffTexts of(Bytes before, Bytes after, Disclosure disclosure) {
         DiffTexts texts = decode(before, after, disclosure);

@@ -78,8 +78,8 @@ public interface ClusterControl {
     Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events);
 
     /**
-     * Reads the cluster's certificates and root password, which {@link #start} and {@link #adopt} also do. Returns the
-     * error message, if any.
+     * Reads the cluster's certificates and root password, and returns the error message if that fails. {@link #start}
+     * and {@link #adopt} also read them.
      */
     default Optional<String> readLogin() {
         return Optional.empty();
@@ -115,8 +115,8 @@ public interface ClusterControl {
     List<Endpoint> endpoints();
 
     /**
-     * Returns the client endpoints of the running members. If no member is running, returns the planned endpoints,
-     * which apply only if their ports are free.
+     * Returns the client endpoints of the running members. If no member is running, returns the endpoints that the next
+     * start will use, provided that their ports are free.
      */
     List<Endpoint> addresses();
 

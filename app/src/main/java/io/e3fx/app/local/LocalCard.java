@@ -85,7 +85,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         keepRunning = new CheckBox(texts.get("local.keep"));
         keepRunning.setId("keep-running");
         keepRunning.setOnAction(_ -> {
-            // Undo the click; the check mark follows the model once the change has succeeded.
+            // Revert the check mark that the click has toggled. The model updates it once the change has succeeded.
             keepRunning.setSelected(model.keptRunningProperty().get());
             model.toggleKeepRunning();
         });
@@ -119,7 +119,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.onChange(this::show, model.phaseProperty(), model.progressProperty(), model.originProperty());
         subscriptions.add(model.addressesProperty().subscribe(now -> {
             portsText.setText(texts.get("local.fact.ports", ports(now)));
-            // Count stopped members too.
+            // The addresses may cover only the running members, so use the endpoints to count the stopped ones too.
             int all = Math.max(now.size(), model.endpointsProperty().get().size());
             size.setText(texts.get("local.subtitle", all));
         }));
@@ -176,7 +176,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
         Optional<Node> focused = Optional.ofNullable(getScene())
                 .map(Scene::getFocusOwner)
                 .filter(node -> equals(node) || buttons.getChildren().contains(node));
-        // The Start button stays in place during startup, so that Cancel does not appear under the pointer.
+        // Keep the Start button visible during startup. Otherwise Cancel would take its place under the pointer, and
+        // could be clicked by accident.
         Nodes.show(start, phase == LocalViewModel.Phase.STOPPED || phase == LocalViewModel.Phase.STARTING);
         start.setDisable(phase == LocalViewModel.Phase.STARTING);
         Nodes.show(newCluster, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());

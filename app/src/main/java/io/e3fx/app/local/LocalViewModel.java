@@ -305,7 +305,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         } else if (command instanceof ClusterCommand.Kill(String member)) {
             terminate(member, command);
         } else if (command instanceof ClusterCommand.StartAfter) {
-            // Clear the failure; a cluster event reports it again if the start fails.
+            // Clear the displayed failure. If the delayed start fails, a cluster event reports a new one.
             failure.set(Optional.empty());
             submit(command, _ -> {});
         } else {

@@ -63,7 +63,7 @@ public final class Availability {
         /** A change of keys or leases that can succeed even if the store is full. */
         DELETE,
         PUT,
-        /** A put that is allowed even while a past revision is shown. */
+        /** A put that restores an earlier value. Unlike other puts, it is allowed while a past revision is shown. */
         RESTORE;
 
         private boolean isBlockedBy(Obstacle obstacle) {
@@ -118,13 +118,16 @@ public final class Availability {
         }));
     }
 
-    /** Why an operation of this kind cannot run; empty while it can. */
+    /**
+     * Returns the reason why an operation of the given kind cannot run. The value is empty while the operation is
+     * allowed.
+     */
     public ObservableValue<Optional<String>> denial(Need need) {
         return obstacles.map(
                 now -> now.stream().filter(need::isBlockedBy).findFirst().map(first -> texts.get(first.text)));
     }
 
-    /** Like {@link #denial(Need)}, but also denies the operation if the user may write none of the given keys. */
+    /** Like {@link #denial(Need)}, but also requires that the user may write at least one of the given keys. */
     public ObservableValue<Optional<String>> denial(Need need, List<TreePath> keys) {
         Optional<String> forbidden = keys.isEmpty() || keys.stream().anyMatch(permissions::permits)
                 ? Optional.empty()

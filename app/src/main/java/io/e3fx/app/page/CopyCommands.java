@@ -16,7 +16,7 @@ import javafx.beans.value.ObservableValue;
 /** Copies keys, values and equivalent command lines to the clipboard. */
 public record CopyCommands(Page page) {
 
-    /** The commands that copy a command line for one program. */
+    /** The "Copy as" commands for one program, such as curl. They copy a command line that reads, writes or watches. */
     private record Lines(Program program, AppCommand read) {
 
         AppCommand write() {

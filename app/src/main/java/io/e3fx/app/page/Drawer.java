@@ -85,7 +85,7 @@ public final class Drawer extends BorderPane {
     /**
      * Appends a pane.
      *
-     * @param id identifies the pane for {@link #open}; its button has the ID {@code tool-ID}
+     * @param id identifies the pane for {@link #open}; the pane's button has the node ID {@code "tool-" + id}
      * @return the button's text, which the caller may update, for example with a count
      */
     StringProperty add(String id, String title, Icon icon, Node content) {
@@ -151,11 +151,11 @@ public final class Drawer extends BorderPane {
     private void keepHeight(double height) {
         if (open.isPresent() && height > 0) {
             if (wantedHeight == 0) {
-                // The pane was opened before the page had a size.
+                // The pane was opened before the page had a size, so its height can only be computed now.
                 wantedHeight = (1 - divider) * height;
             }
-            // Run a layout pass before setting the divider, because the first pass after a resize moves the divider to
-            // resize both areas.
+            // Run a layout pass first, because the first pass after a resize would override the divider position that
+            // is set below.
             split.layout();
             split.setDividerPositions(1 - wantedHeight / height);
         }
@@ -172,9 +172,9 @@ public final class Drawer extends BorderPane {
     private void show(Pane pane) {
         if (open.isEmpty()) {
             split.getItems().add(shown);
-            // Run a layout pass before setting the divider, because the first pass moves the divider to fit the new
-            // pane's minimum height. Skip the pass while the drawer has no size, because it would push the main area's
-            // dividers to their limits.
+            // Run a layout pass first, because the first pass after adding the pane would override the divider position
+            // that is set below. Skip the pass while the drawer has no size: a layout at zero size would push the main
+            // area's own dividers to their limits.
             split.applyCss();
             if (split.getHeight() > 0) {
                 split.layout();
@@ -196,7 +196,7 @@ public final class Drawer extends BorderPane {
 
     /** Focuses the first focusable control. */
     private static void focus(Pane pane) {
-        // A scroll or split pane attaches its content only after CSS has been applied.
+        // Apply CSS before searching for a control, because a scroll or split pane attaches its content only then.
         pane.content().applyCss();
         firstFocusable(pane.content()).ifPresent(Node::requestFocus);
     }

@@ -12,9 +12,9 @@ import io.e3fx.icons.Icon;
 /**
  * The parts of a cluster's page that its tools can use.
  *
- * @param safeguard must be consulted before changes
+ * @param safeguard the check that a tool must consult before it changes the cluster
  * @param host the enclosing window
- * @param scope is closed with the page
+ * @param scope holds subscriptions, which are closed with the page
  */
 public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host, Subscriptions scope) {
 

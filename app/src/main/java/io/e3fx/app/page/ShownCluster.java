@@ -83,7 +83,7 @@ public interface ShownCluster {
         return RequestText.to(session().access(), endpoint());
     }
 
-    /** Returns a builder of the v2 or v3 requests that are displayed for key operations. */
+    /** Returns a builder of the v2 or v3 requests that correspond to key operations, for display to the user. */
     default ApiRequests apiRequests() {
         return ApiRequests.to(session().access());
     }

@@ -74,9 +74,9 @@ public final class ToolPanes extends BorderPane {
     }
 
     /**
-     * Adds a pane to the drawer of the Keys page; its button has the ID {@code tool-ID}.
+     * Adds a pane to the drawer of the Keys page. Its button has the node ID {@code "tool-" + id}.
      *
-     * @return the text of its button, which may be changed
+     * @return the button's text, which the caller may change
      */
     public StringProperty add(String id, String title, Icon icon, Node content) {
         offer(id, title);
@@ -84,9 +84,10 @@ public final class ToolPanes extends BorderPane {
     }
 
     /**
-     * Adds a full page; its button in the rail has the ID {@code page-ID}.
+     * Adds a full page. Its button in the navigation rail has the node ID {@code "page-" + id}.
      *
-     * @return a short text, such as a count, for a badge on its button; empty for none
+     * @return the text of the button's badge, which the caller may set to a count, for example. The badge is hidden
+     *     while the text is empty.
      */
     public StringProperty addPage(String id, String title, Icon icon, Node content) {
         Label badge = Nodes.unshrinkable(Nodes.label("", "rail-badge"));
@@ -102,7 +103,7 @@ public final class ToolPanes extends BorderPane {
         return badge.textProperty();
     }
 
-    /** Adds a tab to the Cluster page; its button has the ID {@code section-ID}. */
+    /** Adds a tab to the Cluster page. Its button has the node ID {@code "section-" + id}. */
     public void addClusterSection(String id, String title, Node content) {
         ToggleButton button = new ToggleButton(title);
         button.setId("section-" + id);
@@ -135,7 +136,7 @@ public final class ToolPanes extends BorderPane {
         }
     }
 
-    /** Brings the Keys page forward, ready to take the focus. */
+    /** Shows the Keys page, so that its controls can be focused immediately. */
     public void showKeys() {
         if (!showsKeys()) {
             pages.show(KEYS);
@@ -158,7 +159,7 @@ public final class ToolPanes extends BorderPane {
         pages.show(other.pages.shown());
     }
 
-    /** Focuses the rail's button of the shown page. */
+    /** Focuses the current page's button in the navigation rail. */
     public void focusRail() {
         pages.focus();
     }

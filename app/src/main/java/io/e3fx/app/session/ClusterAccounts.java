@@ -54,8 +54,8 @@ public final class ClusterAccounts {
     }
 
     /**
-     * Reads which keys the user may write, assuming all keys if the request fails. Do not use this for polling, because
-     * it is sent as a user-initiated request.
+     * Reads which keys the user may write, assuming all keys if the request fails. Do not poll with this method,
+     * because its requests are logged as the user's own actions.
      */
     public WritableKeys writableKeys() throws InterruptedException {
         try {

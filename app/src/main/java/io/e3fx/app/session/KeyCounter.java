@@ -39,7 +39,7 @@ public final class KeyCounter {
     }
 
     /**
-     * Probes for changes and recounts the keys, if either is due.
+     * Probes for changes, and recounts the keys if they have changed. Each step is skipped if it ran too recently.
      *
      * @return the count; empty until the first count succeeds
      */
@@ -52,8 +52,8 @@ public final class KeyCounter {
                 recount();
             }
         } catch (UnexpectedReplyException e) {
-            // Keep the previous count, if there is one. It proves that the API is enabled, so this failure may be a
-            // transient proxy error.
+            // Keep the previous count, if there is one. An earlier success proves that the server has this API enabled,
+            // so the unexpected response may be just a transient proxy error.
             return Optional.of(count.orElseThrow(() -> e).outdated());
         } catch (RuntimeException defect) {
             var _ = Polling.report(defect);

@@ -67,7 +67,7 @@ public final class Keyspaces implements AutoCloseable {
         };
     }
 
-    /** Selects the session that polls the members. */
+    /** Records which API's keyspace is displayed. Only that keyspace's session polls the members. */
     public void show(ApiVersion api) {
         shown = api;
         opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));

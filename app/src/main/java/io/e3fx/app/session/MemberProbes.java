@@ -83,7 +83,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     @Override
     public OptionalLong read(ObservedMember member) throws InterruptedException {
         if (member.status().isEmpty()) {
-            // The quota is useless without the database size, which comes from the status.
+            // Skip reading the quota. Without a status, there is no database size to compare it with.
             return OptionalLong.empty();
         }
         OptionalLong reported = member.status().get().quotaBytes();

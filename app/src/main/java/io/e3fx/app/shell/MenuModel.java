@@ -102,8 +102,8 @@ final class MenuModel {
     }
 
     /**
-     * Returns the zoom command for a key press. The plus sign has its own key on some keyboards, and shares the equals
-     * key on others.
+     * Returns the zoom command for a key press. The equals key also zooms in, because many keyboards have the plus sign
+     * on that key.
      */
     private static Optional<AppCommand> zoom(KeyEvent press) {
         if (!press.isShortcutDown() || press.isAltDown()) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a tunnel command. It is ready once its ports accept connections, so they must be free before it starts:
- * otherwise the app would talk to whatever listens there.
+ * Runs a tunnel command. The tunnel is ready once its ports accept connections. The ports must therefore be free before
+ * the command starts, or the app would mistake another program for the tunnel.
  */
 final class CommandAttempt implements Attempt {
 

@@ -41,7 +41,8 @@ public sealed interface Route {
      */
     record Command(String line, List<String> words, List<InetSocketAddress> addresses) implements Route {
         /**
-         * Whether the address is a loopback address. Any other would bypass the tunnel and might reach another cluster.
+         * Whether a tunnel command can forward this address, which is true only for a loopback address. A connection to
+         * any other address would bypass the tunnel and might reach another cluster.
          */
         public static boolean canForward(InetSocketAddress address) {
             return !address.isUnresolved() && address.getAddress().isLoopbackAddress();

@@ -32,7 +32,8 @@ final class SshAttempt implements Attempt {
             "IgnoreUnknown=*",
             "ServerAliveInterval=10",
             "ServerAliveCountMax=3",
-            // A shared connection or a background process would keep the forwarding open after this ssh process exits.
+            // Disable connection sharing and forking, which would keep the forwarded port open after this ssh process
+            // exits.
             "ControlPath=none",
             "ForkAfterAuthentication=no",
             // ClearAllForwardings=yes would also remove our -D forwarding.
@@ -40,17 +41,17 @@ final class SshAttempt implements Attempt {
             // Keep running if a LocalForward from the user's configuration fails: another ssh session may be using its
             // port.
             "ExitOnForwardFailure=no",
-            // A timeout would close an idle watch.
+            // Disable the channel timeout, which would close an idle watch.
             "ChannelTimeout=none",
             "RemoteCommand=none",
             "RequestTTY=no",
             "Tunnel=no",
-            // The remote command that prints files needs an open standard input. It does not need the SSH agent or X11,
-            // so do not forward them.
+            // Keep standard input open, because the command that reads remote files needs it. That command needs
+            // neither the SSH agent nor X11, so do not forward them.
             "StdinNull=no",
             "ForwardAgent=no",
             "ForwardX11=no",
-            // The app parses ssh's output, so the log level must be fixed.
+            // Override the user's log settings, because the app parses ssh's output.
             "LogLevel=INFO",
             "LogVerbose=none");
 

@@ -36,7 +36,7 @@ public record TunnelFailure(Route route, Kind kind, String details) {
         NOT_LISTENING,
         /** The tunnel command has exited. */
         EXITED,
-        /** Anything else, usually the network. */
+        /** Any other failure, usually a network problem. */
         DISCONNECTED
     }
 

@@ -79,7 +79,7 @@ public final class Background {
         } catch (EtcdException failure) {
             return () -> failed.accept(failure);
         } catch (InterruptedException _) {
-            // The request was cancelled, or the app is exiting.
+            // Run neither callback, because the request was cancelled or the app is exiting.
             return () -> {};
         }
     }
@@ -122,7 +122,8 @@ public final class Background {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException _) {
-            // The app is exiting, and a callback that was already queued has asked for more work.
+            // Drop the task, because the app is exiting. Callbacks that were already queued can still submit work at
+            // this point.
         }
     }
 

@@ -21,7 +21,9 @@ import javafx.scene.layout.VBox;
 /** A persistent message with action buttons. Hidden while there is no message. */
 public final class Banner extends HBox {
 
-    /** Below this width, text beside the buttons would wrap after every word. */
+    /**
+     * The width below which the buttons move under the text. Beside the buttons, the text would wrap after every word.
+     */
     private static final double NARROW = 600;
 
     public enum Tone {

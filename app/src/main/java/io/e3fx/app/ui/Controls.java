@@ -43,7 +43,10 @@ public record Controls(Texts texts, String feature) {
         return node;
     }
 
-    /** Gives a control its ID, its label or accessible name, its tooltip, and the prompt {@code NAME.prompt}. */
+    /**
+     * Sets a control's ID and its label or accessible name. Also sets its tooltip and prompt text, if the bundle has
+     * {@code NAME.tooltip} and {@code NAME.prompt}.
+     */
     public <C extends Control> C named(String name, C control, String... styleClasses) {
         if (control instanceof Labeled labeled) {
             labeled.setText(text(name));

@@ -13,8 +13,10 @@ import javafx.scene.control.TextField;
 import javafx.stage.Window;
 
 /**
- * A confirmation, with or without input fields. Its texts are {@code NAME.title}, {@code NAME.action} and, if the
- * bundle has it, {@code NAME.sentence}. {@link #confirm} or {@link #submit} shows it.
+ * A confirmation dialog, with or without input fields. Show it with {@link #confirm} or {@link #submit}.
+ *
+ * <p>Its texts have the resource keys {@code NAME.title}, {@code NAME.action} and, optionally, {@code NAME.sentence},
+ * where NAME is the constructor's {@code name} argument.
  */
 public final class Form extends RequestDialog {
 

@@ -18,7 +18,10 @@ public final class FxBatch<T> {
      */
     static final int MAX_PENDING = 10_000;
 
-    /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
+    /**
+     * The minimum interval between throttled batches. Ten updates per second look immediate and leave the FX thread
+     * mostly free for input.
+     */
     private static final Duration THROTTLE_INTERVAL = Duration.ofMillis(100);
 
     /**

@@ -81,7 +81,9 @@ public final class Poll<T> implements AutoCloseable {
                 problem -> finish(value.get(), Optional.of(problem), startNanos));
     }
 
-    /** Reads now, then runs the action even if the read failed. Skips the action if the page was hidden meanwhile. */
+    /**
+     * Reads now, then runs the action even if the read failed. Skips the action if the page was hidden during the read.
+     */
     public void refresh(Runnable then) {
         waiting.add(then);
         refresh();

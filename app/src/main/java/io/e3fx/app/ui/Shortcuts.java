@@ -48,7 +48,7 @@ public final class Shortcuts {
             // macOS reserves Option+arrow for moving the cursor by words.
             case "Alt+Left" -> "Shortcut+Open Bracket";
             case "Alt+Right" -> "Shortcut+Close Bracket";
-            // The default mapping, Command+Option+Z, is already taken by Revert.
+            // The default case would map Alt+Z to Command+Option+Z, which the Revert command already uses.
             case "Alt+Z" -> "Shortcut+Alt+L";
             default -> keys.contains("Alt+") && !keys.contains("Shortcut+") ? "Shortcut+" + keys : keys;
         };

@@ -238,7 +238,7 @@ final class ReadFeatures {
         }
     }
 
-    /** Compares each key across the members, which must succeed even without a quorum. */
+    /** Compares each key across the members. The comparison must succeed even without a quorum. */
     static void compareMembers(Cell cell) {
         cell.check(
                 true, () -> cell.readable("/app").forEach((name, entry) -> compareMembers(cell, name, entry)), _ -> {});

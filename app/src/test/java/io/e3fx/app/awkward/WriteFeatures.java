@@ -61,8 +61,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The features that write keys, as {@link AwkwardClustersTest} runs them. Each method supplies the expected change and
- * a preview. Running the preview returns the step to execute once the user confirms.
+ * Exercises the features that write keys, for {@link AwkwardClustersTest}. Each method describes one feature with two
+ * functions. The first runs the feature's preview and returns the step that follows the user's confirmation. The second
+ * states the expected change.
  */
 final class WriteFeatures {
 
@@ -299,7 +300,8 @@ final class WriteFeatures {
         if (cell.fixture().keepsQuorum()) {
             cell.check(isPermitted, () -> preview.call().run(), change);
         } else {
-            // The quorum is lost between the preview and its confirmation. A second preview must not use stale keys.
+            // This fixture loses its quorum after the preview, so the confirmed step must fail. A new preview must also
+            // fail, instead of using stale keys.
             cell.check(false, cell.clock().call(preview), change);
             cell.run(() -> assertThatThrownBy(preview::call).isInstanceOf(EtcdException.class));
         }

@@ -129,7 +129,7 @@ class ConnectDialogTest {
     }
 
     @Test
-    void trustsHostKeyByButtonButNotByEnter(FxRobot robot) throws Exception {
+    void trustingHostKeyRequiresButtonRatherThanEnterKey(FxRobot robot) throws Exception {
         String text = """
 The authenticity of host 'bastion (10.0.0.1)' can't be established.
 ED25519 key fingerprint is SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s.
@@ -281,7 +281,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @ParameterizedTest
     @ValueSource(strings = {"'command':'sudo -n forward'", "'ssh':'a','tlsFiles':'sudo'"})
-    void importsConnectionThatRunsCommandsOnlyAfterConfirmation(String fields, FxRobot robot) throws Exception {
+    void asksBeforeImportingConnectionThatRunsCommands(String fields, FxRobot robot) throws Exception {
         List<Connection> imported = List.of(SshConnectionTest.stored(fields));
         for (String button : List.of("#dialog-cancel", "#dialog-action")) {
             robot.interact(() -> {
@@ -312,7 +312,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void canOpenAnywayWhenClusterRequiresUser(FxRobot robot) throws Exception {
+    void offersToOpenAnywayWhenAuthCheckFails(FxRobot robot) throws Exception {
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
         Endpoint endpoint = cluster.endpoints().getFirst();

@@ -95,7 +95,7 @@ class SshConnectionTest {
     }
 
     @Test
-    void connectionOfOpenTabKeepsTunnelCommandAndMetricsUrl() throws Exception {
+    void reopenedConnectionKeepsTunnelCommandAndMetricsUrl() throws Exception {
         ConnectionSettings access = stored("'command':'A=b kubectl a','metrics':'h:2381/metrics'")
                 .form()
                 .access(tunnels);

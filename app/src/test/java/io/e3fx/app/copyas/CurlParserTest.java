@@ -85,7 +85,7 @@ class CurlParserTest {
     }
 
     @Test
-    void appendsGetDataToUrl() {
+    void getOptionMovesDataIntoQueryString() {
         assertThat(request("curl -G h/v2/keys/a -d recursive=true --data-urlencode sorted=true"))
                 .isEqualTo(
                         RawRequest.ofKey("GET", "/a").query("recursive", "true").query("sorted", "true"));

@@ -147,7 +147,7 @@ class V3LinesIT {
         assertThat(run(Program.CURL, V3.readBelow(TreePath.ROOT))).contains("\"count\":\"3\"");
     }
 
-    /** The password comes from standard input, as from a terminal. */
+    /** The test supplies the password on standard input, as a user at a terminal would. */
     @ParameterizedTest
     @CsvSource({"OURS,CURL", "OURS,ETCDCTL", "ETCD,CURL", "ETCD,ETCDCTL"})
     void commandsPromptForThePassword(Kind kind, Program program) throws Exception {

@@ -71,7 +71,7 @@ class LocalCardTest {
     }
 
     @Test
-    void cancelNeverInheritsPositionOrFocusOfStartButton(FxRobot robot) {
+    void cancelButtonDoesNotTakePositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             Node start = card.lookup("#start-local");
             Bounds before = start.localToScene(start.getLayoutBounds());

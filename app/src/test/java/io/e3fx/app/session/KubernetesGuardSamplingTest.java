@@ -89,7 +89,7 @@ class KubernetesGuardSamplingTest {
 
     @ParameterizedTest
     @CsvSource({"/z/own/s, true", "/z/own/s, false", "/z/a, true"})
-    void deletingKeyNamedLikeDirectoryDetectsObjectsBelowAndBesideIt(String object, boolean isListed) throws Exception {
+    void rejectsDeleteIfKubernetesObjectIsChildOrSiblingOfKey(String object, boolean isListed) throws Exception {
         put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
         put(IntStream.range(0, 10).mapToObj(i -> "/z/b" + i), Bytes.of("plain"));
         put(Stream.of("/z/own", "/z/own/plain"), Bytes.of("plain"));
@@ -133,7 +133,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void importedObjectsDoNotTriggerGuardMidImport() throws Exception {
+    void guardDoesNotBlockImportBecauseOfObjectsThatItJustImported() throws Exception {
         KeyAccess task = keys.withRetries(() -> false);
         assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.findInTree(TreePath.of("/k/a"))).isPresent();

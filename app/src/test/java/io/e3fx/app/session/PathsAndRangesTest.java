@@ -26,7 +26,7 @@ class PathsAndRangesTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void findPathIgnoresEarlierListingsForKeyNamedLikeDirectory() throws Exception {
+    void findPathNoticesWhenKeyIsNoLongerAlsoADirectory() throws Exception {
         TreePath path = TreePath.of("/d/a");
         keys.putAll(Map.of("/d/a", "1", "/d/a/b", "2"));
         assertThat(keys.findPath(path.key())).isEqualTo(path.asOwnKey());

@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 /** Test fixtures: settings and draft files that were saved in format versions 1 and 2. */
 public final class RecordedFiles {
 
-    /** The keys in the recorded files: one for each way in which format 1 encodes a key. */
+    /**
+     * The keys in the recorded files. There is one for each way in which version 1 of the file format encodes a key.
+     */
     public static final List<TreePath> KEYS = List.of(
             TreePath.of("/config/db"),
             TreePath.of("foo"),
@@ -22,7 +24,10 @@ public final class RecordedFiles {
             TreePath.parse("\"/\\xff\\x00\"", '/'),
             TreePath.of("/\u2060\ud83d\udc80"));
 
-    /** The keys in the recorded settings. Format 1 settings could not store the last two of {@link #KEYS}. */
+    /**
+     * The keys in the recorded settings files. The last two of {@link #KEYS} are omitted, because version 1 of the
+     * settings format could not store them.
+     */
     public static final List<TreePath> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
 
     private RecordedFiles() {}

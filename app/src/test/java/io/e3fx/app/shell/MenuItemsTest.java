@@ -41,7 +41,7 @@ class MenuItemsTest {
                     offered.set(isOffered);
                     menu.show();
                     if (!isOffered) {
-                        // Lay out the hidden row, as a style change would.
+                        // Force a layout of the item while it is hidden, to simulate a style change.
                         ((Parent) edit.getStyleableNode()).requestLayout();
                     }
                     edit.getParentPopup().getScene().getRoot().layout();

@@ -21,8 +21,7 @@ final class ModelFaults {
 
     /**
      * Matches the remaining TTL in an encoded LeaseTimeToLiveResponse for a lease of this test. The proxy rewrites the
-     * TTL to 0, so that the app sees every lease in its last second, as can happen with a short lease that is kept
-     * alive.
+     * TTL to 0, so that every lease appears to be in its last second. This simulates a short lease that is kept alive.
      */
     private static final Pattern REMAINING_TTL =
             Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));

@@ -45,8 +45,8 @@ final class ModelOracle {
      * The outcome of the requested groups of edits. The edits of a group must be applied in one revision.
      *
      * @param applied the groups that the app applied
-     * @param preempted deletes that the other client made instead; after a lost response the app cannot tell the
-     *     difference
+     * @param preempted the requested deletes that the other client made first; after a lost response, the app cannot
+     *     tell them from its own
      * @param left the groups that were not applied
      * @param foreignKeys the keys that the other client wrote
      */

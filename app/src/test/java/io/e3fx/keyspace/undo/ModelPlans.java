@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Previews the compare, import and restore operations with all rows selected. The expected edits are computed from two
- * flat key maps, without directories.
+ * Builds compare, import and restore operations for the model-based test. Each operation applies all rows of its
+ * preview. Its expected edits are computed from the wanted and the existing keys, ignoring directories.
  *
  * @param user the user who writes
  * @param shown all keys of this test run, regardless of permissions

@@ -72,7 +72,12 @@ final class ModelRun {
     private static final OperationLimits LIMITS = OperationLimits.defaults();
     private static final Scheduler CLOCK = Scheduler.SYSTEM;
 
-    /** The edit groups that a journal entry may contain, and the revision at which the operation was previewed. */
+    /**
+     * What the test remembers about an operation, to check its undo later.
+     *
+     * @param groups the groups of edits that the operation's journal entry may contain
+     * @param revision the revision at which the operation was previewed
+     */
     private record Recorded(List<List<Edit>> groups, long revision) {}
 
     private final Random random;
@@ -268,8 +273,8 @@ final class ModelRun {
     }
 
     /**
-     * Whether the edits attach a key to a lease that holds another key which the user may not write. etcd forbids such
-     * a write, although 3.4 omits the check inside a transaction.
+     * Whether the edits use a lease that is forbidden to the user. A lease is forbidden if it holds a key that the user
+     * may not write. etcd rejects a put with such a lease, although 3.4 omits the check inside a transaction.
      */
     private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
         Set<Long> needed = group.stream()
@@ -388,7 +393,10 @@ final class ModelRun {
                 .toList());
     }
 
-    /** Picks a destination. A key without descendants may also move to its parent's name, or to a name below itself. */
+    /**
+     * Picks a random destination for moving or copying the key. The destination may be an ancestor or a descendant of
+     * the key only if no keys exist below the key.
+     */
     private String otherKey(String key, Map<String, Entry> shown) {
         String other = randomKey();
         boolean isNested = other.startsWith(key + "/") || key.startsWith(other + "/");

@@ -52,7 +52,7 @@ abstract class MutationModelIT {
     abstract OneMember startMember(Path folder) throws IOException;
 
     @Test
-    void operationsAndUndosLoseNothing(@TempDir Path folder) throws Exception {
+    void randomOperationsAndUndosLoseNoData(@TempDir Path folder) throws Exception {
         long first = Long.getLong("e3fx.model.seed", new Random().nextInt(1_000_000));
         int count = Integer.getInteger("e3fx.model.seeds", 5);
         System.out.println("-De3fx.model.seed=" + first + " -De3fx.model.seeds=" + count);

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds scenarios for etcd's limits, its lease timer, and requests that are lost or delayed on a real connection. */
+/**
+ * Runs the v3 write scenarios on real etcd. Also tests etcd's limits, its lease timer, and requests that are lost or
+ * delayed on a real connection.
+ */
 class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     private static OneMember member;
@@ -76,7 +79,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void doesNotTakeCreditForDeleteByAnotherClient() throws Exception {
+    void doesNotCountAnotherClientsDeleteAsItsOwn() throws Exception {
         put("/d/1", "v");
         PlanRun previewed = deletion("/d");
         put("/d/1", "theirs");

@@ -365,7 +365,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void detectsAppliedSaveAfterLostResponseAndOverwrite() throws Exception {
+    void saveWithLostResponseIsReportedAsAppliedEvenIfOverwritten() throws Exception {
         put("/a", "old");
         long shown = read("/a").modRevision();
         loseResponseWhen(() -> value("/a").equals("mine"), () -> put("/a", "theirs"));

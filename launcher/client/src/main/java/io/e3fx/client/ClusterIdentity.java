@@ -41,8 +41,8 @@ public final class ClusterIdentity {
     /**
      * Creates an identity that is not pinned to a cluster yet.
      *
-     * @param directory the directory in which v2 quorum checks read a key; it must be readable by the user, which the
-     *     root may not be
+     * @param directory a directory that the user may read. The v2 quorum check reads a key there, because the user may
+     *     have no access to the root directory.
      */
     public ClusterIdentity(String directory, Scheduler clock) {
         this.clock = clock;

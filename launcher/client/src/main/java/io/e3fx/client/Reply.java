@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * A member's response with its headers, which are named below as in v2. In v3, {@code etcdIndex} is the revision, and
- * only a status reply has a Raft index. Immutable.
+ * A member's response and its headers. The descriptions below use the v2 header names. In v3, {@code etcdIndex} is the
+ * revision, and only a status reply has a Raft index. Immutable.
  *
  * @param etcdIndex X-Etcd-Index: the index of the newest change in the keyspace at the time of the response, or at the
  *     start of a watch

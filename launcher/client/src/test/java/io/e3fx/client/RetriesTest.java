@@ -55,7 +55,7 @@ class RetriesTest {
     }
 
     @Test
-    void retriesUnsentWriteOnlyWithinUncancelledTask() throws Exception {
+    void retriesUnsentWriteOnlyInTaskThatIsNotCancelled() throws Exception {
         assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
         assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
                 .isSameAs(UNSENT);

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 
 /** A persistent, non-blocking connection to a member. Confined to the thread that sends the requests. */
 abstract class BenchConnection implements AutoCloseable {
-    /** Large enough for four HTTP/2 frames, or for a v2 response with one key. */
+    /** The buffer size, which is large enough for four HTTP/2 frames or for a v2 response with one key. */
     private static final int BUFFER_BYTES = 64 << 10;
 
     final Endpoint member;

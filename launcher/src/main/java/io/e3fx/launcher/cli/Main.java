@@ -123,8 +123,8 @@ public final class Main {
         });
         addHelp(line);
         if (needsAll || commandName.equals(CTL)) {
-            // Help, completion and ctl's fallback to v3 inspect etcdctl's commands. Add these commands after addHelp,
-            // because they already have help options.
+            // Add the etcdctl subcommand, which is needed for help, for completion, and when ctl falls back to v3. Add
+            // it after addHelp, because its commands already have help options.
             line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
         }
         line.getCommandSpec()

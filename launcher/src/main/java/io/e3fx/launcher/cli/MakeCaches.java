@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A standalone program that creates the AOT caches of members, commands and the app, beside the jars or in the
- * {@link UserCaches}.
+ * A standalone program that creates three AOT caches: for members, for the command line and for the app. It stores them
+ * beside the jars or in the {@link UserCaches}.
  */
 public final class MakeCaches {
     private static final String COMMAND = "command";
@@ -86,8 +86,8 @@ public final class MakeCaches {
         try {
             List<String> node = java(COMMAND);
             node.add("-Djava.io.tmpdir=" + scratch);
-            // This JVM is the client that sends the training load. Enable its C2 compiler only for the --long training,
-            // because the short training ends before C2 pays off.
+            // The child JVM is the client that sends the training load. Enable its C2 compiler only for the --long
+            // training, because the short training ends before C2 pays off.
             node.addAll(List.of(
                     "-XX:TieredStopAtLevel=" + (nodeArguments.isEmpty() ? 1 : 4), MakeNodeCache.class.getName()));
             node.addAll(nodeArguments);
@@ -120,7 +120,7 @@ public final class MakeCaches {
         if (!run(program, command) || Files.notExists(output)) {
             return false;
         }
-        // The JVM creates a read-only file, which Windows would refuse to replace or delete.
+        // Make the cache writable. The JVM creates it read-only, and Windows refuses to replace or delete such a file.
         var _ = output.toFile().setWritable(true);
         Files.move(output, destination.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         return true;

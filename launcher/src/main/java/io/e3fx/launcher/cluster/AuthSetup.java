@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Enables auth with the stored root password. The marker file is written last, so the next start repeats an interrupted
- * setup.
+ * Enables auth with the stored root password, and then writes a marker file. If the setup is interrupted, the file is
+ * missing, so the cluster's next start repeats the setup.
  */
 public final class AuthSetup {
     /**

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 /** The rules for the etcd flags that a user adds to every member of a local cluster. */
 public final class ExtraFlags {
 
-    /** Requires {@code --name} or {@code --name=value} in one argument, so that parsing needs no list of flag types. */
+    /**
+     * Matches {@code --name} or {@code --name=value}. The value must be in the same argument, so that the launcher need
+     * not know which flags take a value.
+     */
     private static final Pattern SYNTAX = Pattern.compile("--?[a-z][a-z0-9-]*(=\\P{Cntrl}*)?");
 
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
@@ -37,8 +40,8 @@ public final class ExtraFlags {
                     "e3fx manages the member processes"));
 
     /**
-     * Flags that are added while the user's flags are validated, because a member checks its TLS settings only if it
-     * has an HTTPS URL. Validation opens no port and writes no file.
+     * Flags that enable HTTPS while the user's flags are validated. Without an HTTPS URL, the member would not check
+     * the user's TLS flags. Validation opens no port and writes no file.
      */
     private static final List<String> WITH_TLS = List.of(
             "--auto-tls",

@@ -122,8 +122,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /**
      * Removes the injected delays, so that a new delay replaces them instead of adding to them. The admin API can only
-     * clear all peer faults at once, so this method injects the other faults again. It restores only those that apply
-     * to all peers.
+     * clear all peer faults at once, so this method then injects the other faults again. Faults that apply to only some
+     * peers are not restored.
      */
     private static void replacePeerFaults(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {

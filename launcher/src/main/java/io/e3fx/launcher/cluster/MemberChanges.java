@@ -265,7 +265,7 @@ final class MemberChanges {
         try {
             join(name);
         } catch (MemberList.NotAcceptedException e) {
-            // The member was already removed, so the change cannot be rolled back.
+            // Tell the user how to continue. The wipe cannot be rolled back, because the member was already removed.
             throw new ClusterException(
                     e.message() + ": try 'start " + name + "', or abandon the change with 'remove " + name + "'", e);
         }

@@ -72,7 +72,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
                         isLeaderMissing = true;
                     }
                 } catch (EtcdException _) {
-                    // The member is not responding.
+                    // Skip a member that does not respond.
                 }
             }
             if (!isLeaderMissing || System.nanoTime() > deadlineNanos) {

@@ -33,7 +33,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static final Set<String> EXCLUDED_VARIABLES =
             Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
-    // etcd's default timeouts allow for a real network; on loopback, elections can be faster.
+    // These timeouts are shorter than etcd's defaults, because local members communicate over loopback.
     private static final String HEARTBEAT_MILLIS = "50";
     private static final String ELECTION_MILLIS = "500";
 
@@ -107,8 +107,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
         // Always limit the heap: by default the JVM may take a quarter of the machine's or container's memory.
         String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
-        // Use larger regions if the heap allows: G1 allocates whole regions to any object larger than half a region,
-        // which could waste half of the heap.
+        // Use larger G1 regions if the heap allows. An object larger than half a region occupies whole regions, so
+        // small regions could waste half of the heap.
         boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);
         return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }

@@ -45,7 +45,7 @@ public final class ProcessMemory {
             if (line == null || line.isBlank()) {
                 return OptionalLong.empty();
             }
-            // Windows: the last column, such as "151,234 K".
+            // ps prints only the size. On Windows, tasklist prints it in the last CSV column, such as "151,234 K".
             String last = line.substring(line.lastIndexOf("\",\"") + 1);
             return OptionalLong.of(kibibytes(last) * KIB);
         }

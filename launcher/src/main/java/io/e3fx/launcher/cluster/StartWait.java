@@ -69,8 +69,8 @@ record StartWait(
     }
 
     /**
-     * Returns whether to stop waiting because there is no quorum. Returns false until all starting members are
-     * listening, so that a failure to start is still reported.
+     * Returns whether to stop waiting because there is no quorum. Even without a quorum, the wait continues until every
+     * starting member listens on its port, so that a member that fails to start is still reported.
      */
     private boolean cannotBecomeReady(List<NodeProcess> starting) {
         return !quorum.get().hasMajority() && starting.stream().allMatch(NodeProcess::isListening);

@@ -26,7 +26,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private @Nullable PortReservation ports;
     private @Nullable LocalCluster cluster;
 
-    /** Creates the home in the system's temporary directory. */
+    /** Creates a home directory for the cluster in the system's temporary directory. */
     public TemporaryCluster() throws IOException {
         home = new ClusterHome(Files.createTempDirectory("e3fx-run-"));
     }
@@ -52,7 +52,8 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             opened.awaitReady(START_TIMEOUT);
         } catch (ClusterException e) {
-            // Prefer the error from requireReady, because this exception refers to logs that are about to be deleted.
+            // Let requireReady throw its own error if a member has failed. The caught exception refers to logs that are
+            // about to be deleted.
             requireReady(opened);
             throw e;
         }

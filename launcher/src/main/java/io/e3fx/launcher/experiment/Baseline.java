@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * The state of the members before an experiment, which determines whether the experiment is safe to run. Immutable.
  *
  * @param names all members, in the cluster's order
- * @param statuses the Raft status of each member that has just committed a write
+ * @param statuses the Raft statuses by member name; a member is missing if a probe write through it failed
  */
 record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
 

@@ -30,7 +30,7 @@ final class Injector {
      */
     static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** Long enough for a member to start and fetch a snapshot on a busy machine. */
+    /** The time limit for healing. It is long enough for a member to start and fetch a snapshot on a busy machine. */
     private static final Duration HEAL_DEADLINE = Duration.ofMinutes(2);
 
     private static final Duration RETRY = Duration.ofMillis(100);
@@ -85,8 +85,8 @@ final class Injector {
     }
 
     /**
-     * Heals all faults, and waits until the members have caught up. Cannot be cancelled. Gives up after a deadline, and when the
-     * cluster was stopped.
+     * Heals all faults, and waits until the members have caught up. Cannot be cancelled, but gives up after
+     * {@code HEAL_DEADLINE} or if the cluster stops.
      *
      * @return whether all members have recovered
      */

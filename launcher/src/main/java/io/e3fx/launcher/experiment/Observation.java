@@ -39,7 +39,7 @@ public sealed interface Observation {
     record Lag(String member, long entries) implements Observation {}
 
     /**
-     * The member has applied all committed entries. {@code elapsed} is the time that this took since the member was
+     * The member has applied all committed entries. {@code elapsed} is measured from the moment when the member was
      * started, healed or wiped.
      */
     record CaughtUp(String member, Duration elapsed) implements Observation {}

@@ -52,8 +52,8 @@ public sealed interface Outcome {
         /** The voters are not the members that the launcher manages, so the launcher would miscalculate the quorum. */
         OTHER_VOTERS,
         /**
-         * The cluster has learners that the launcher does not know. A wiped member could not rejoin, because it needs
-         * the full member list.
+         * The cluster has learners that the launcher does not know. A wiped member could not rejoin, because the
+         * launcher must give it the full member list.
          */
         LEARNERS,
         /** The member to be wiped has committed entries that some other members have not fsynced. */

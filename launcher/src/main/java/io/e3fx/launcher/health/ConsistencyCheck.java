@@ -69,8 +69,8 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
             if (!rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
-            // Older versions of etcd reject the compacted revision even if it is the current one. Retry with revision
-            // 0, which means the current revision.
+            // Older versions of etcd refuse to hash at the revision of the last compaction, even if it is still the
+            // current revision. Retry with revision 0, which means the current revision.
             return Optional.of(maintenance.hashKeys(member, 0));
         }
     }

@@ -150,7 +150,7 @@ public sealed interface Finding {
     enum Check {
         /** Nothing could be checked, because no member responds. */
         MEMBERS,
-        /** The leader is unknown during an election. */
+        /** The leader could not be determined, because an election is in progress. */
         LEADER,
         /** The check of alarms and database sizes. */
         STATUS,
@@ -162,7 +162,9 @@ public sealed interface Finding {
         CONSISTENCY,
         /** The members' hashes cannot be compared, because they cover different revisions. */
         COMPACTION,
-        /** Quotas and certificates are unknown until the first probe has finished. */
+        /**
+         * Quotas and certificates could not be checked yet, because the first probe of the members has not finished.
+         */
         PENDING
     }
 }

@@ -92,7 +92,10 @@ public record FindingText(String cause, Finding finding, String title, String re
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
     }
 
-    /** Whether this finding reports a skipped check other than the essential checks of the members and the leader. */
+    /**
+     * Whether this finding only reports that a nonessential check was skipped. The checks of the members and of the
+     * leader are the essential ones.
+     */
     public boolean isMinorGap() {
         return severity() == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)

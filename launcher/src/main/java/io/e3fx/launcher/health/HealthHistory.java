@@ -24,8 +24,8 @@ public record HealthHistory(
     public static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
     /**
-     * How far a member may trail the cluster. The limit is a time, not a number of entries, because on a busy cluster,
-     * members polled a moment apart differ by many entries.
+     * How far a member may trail the cluster. The limit is a time, not a number of entries: on a busy cluster, even
+     * healthy members differ by many entries if they are polled a moment apart.
      */
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 

@@ -23,7 +23,10 @@ record Thresholds(String member, MetricsWindow window) {
     private static final double ROUND_TRIP_ALERT_MILLIS = 150;
     private static final double FAILED_ALERT_PER_SECOND = 5;
 
-    /** Our own limit: etcd defines a slow apply (100 ms), but no alert threshold for their rate. */
+    /**
+     * The highest acceptable rate of slow applies. etcd counts an apply as slow after 100 ms but defines no alert
+     * threshold for the rate, so this value is our own.
+     */
     private static final double MAX_SLOW_APPLIES_PER_SECOND = 0.2;
 
     /** The minimum number of slow samples for a finding. On a quiet cluster, a single outlier can be the p99. */

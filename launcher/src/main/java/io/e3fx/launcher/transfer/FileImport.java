@@ -29,9 +29,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Imports a file into a v3 cluster, with one plan per batch. Keys that other clients write after this object was
- * created are skipped, so {@link #apply} overwrites only values that {@link #preview} has shown. Blocks; confined to
- * one thread.
+ * Imports a file into a v3 cluster, with one plan per batch. A key is skipped if another client has written it since
+ * this object was created, so {@link #apply} overwrites only values that {@link #preview} has shown. Blocks; confined
+ * to one thread.
  */
 public final class FileImport {
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Measures a live cluster by reading every key and value once. Thread-safe. */
+/** Measures a live cluster's storage usage by reading every key and value once. Thread-safe. */
 public final class ClusterScan {
     /**
      * After each page, the scan pauses for this multiple of the page's latency. It therefore takes at most a quarter of

@@ -18,7 +18,8 @@ public final class SnapshotUsage {
     /** Returns the usage of a prefix. The result's {@link Space} always describes the whole file. */
     public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
         long revision = index.file().info().revision();
-        // Deletions precede the live rows and the sort is stable, so each key's newest row comes last.
+        // Order the rows so that each key's newest row comes last: list the deletions before the live rows, then sort
+        // stably by key.
         List<Row> rows = Stream.concat(
                         index.changesFrom(0).stream().filter(Row::isDeletion), index.range(ZERO, ZERO, revision))
                 .sorted(Comparator.comparing(Row::key, ByteString.unsignedLexicographicalComparator()))

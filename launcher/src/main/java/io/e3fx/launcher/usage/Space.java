@@ -55,8 +55,8 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
     }
 
     /**
-     * Builds the breakdown from a member's reported sizes. They can lag behind the live data, because etcd updates them
-     * only when it commits a batch.
+     * Builds the breakdown from a member's reported sizes. These sizes can be smaller than {@code liveBytes}, because
+     * etcd updates them only when it commits a batch to its database.
      */
     static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isFullScan, OptionalLong quota) {
         return new Space(

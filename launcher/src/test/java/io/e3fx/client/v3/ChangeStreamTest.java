@@ -152,7 +152,7 @@ class ChangeStreamTest {
 
                 @Override
                 public void onError(Throwable closed) {
-                    // The client has closed the watch.
+                    // The client has closed the watch, so there is nothing more to send.
                 }
 
                 @Override

@@ -174,7 +174,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void valuesAreReadWithinMaxTxnOps(Kind kind) throws Exception {
+    void readsMoreValuesThanFitInOneTransaction(Kind kind) throws Exception {
         connect(kind);
         for (int count : List.of(MAX_TXN_OPS, MAX_TXN_OPS + 1, 100)) {
             List<String> keys = names(count, i -> "/ops" + count + "/" + i);
@@ -190,7 +190,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void listsOnlyKeysAndReadsValuesInOneBatch(Kind kind) throws Exception {
+    void listingOmitsValuesAndReadAllFetchesThemInOneRequest(Kind kind) throws Exception {
         connect(kind);
         List<TreePath> keys =
                 names(16, "/rows/%02d"::formatted).stream().map(TreePath::of).toList();

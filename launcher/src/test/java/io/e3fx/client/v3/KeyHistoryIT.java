@@ -154,7 +154,7 @@ class KeyHistoryIT {
         Past past = past(client, "/batch", Scope.SUBTREE);
         assertThat(past.changes).hasSize(1_001);
         assertThat(past.coverage.isExhaustive()).isTrue();
-        // The watch starts one revision early, so this read fills exactly one batch.
+        // Now read exactly one full batch: 999 wanted changes, plus one because the watch starts one revision early.
         past = past(client, "/batch", Scope.SUBTREE, 1_000);
         assertThat(past.changes).hasSize(999);
         assertThat(past.coverage.isConfirmed()).isTrue();

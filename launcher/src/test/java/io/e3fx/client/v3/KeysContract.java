@@ -198,7 +198,7 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void keyKeepsItsModRevisionWhenItsDirectoryDisappears() throws Exception {
+    default void keyKeepsItsModRevisionWhenDirectoryOfSameNameDisappears() throws Exception {
         V3Client client = connect();
         TreePath key = TreePath.of("/uncovered");
         WriteEvent written = Writes.applied(client, Write.put(key.key(), Bytes.of("1"), Ttl.NONE));
@@ -302,8 +302,8 @@ interface KeysContract extends ContractPart {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
-        // Add a key, so that the key count differs from the initial one. With etcd before 3.5.13, the client stops
-        // waiting for slow events if the count is unchanged.
+        // Add a key, so that the current key count differs from the count at the start of the history. If the counts
+        // were equal, readChanges could stop before slow events arrive from etcd older than 3.5.13.
         put(writer, "/large/last", "v");
         List<WriteEvent> history = new ArrayList<>();
         client.readChanges(

@@ -76,8 +76,8 @@ class KitContractTest extends ClientContract {
         fill(connect(), "/paged", 3000, "v");
         List<String> requests = new ArrayList<>();
         assertThat(withValues(recording(requests), "/paged")).hasSize(3000);
-        // Require more than ten pages, because a limit that wrongly grew tenfold with each page would overflow on the
-        // eleventh.
+        // The test needs more than ten pages to detect an overflow. If the page limit kept growing tenfold, it would
+        // overflow on the eleventh page.
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)

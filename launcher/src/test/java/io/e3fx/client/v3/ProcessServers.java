@@ -70,7 +70,7 @@ final class ProcessServers extends Servers {
                 .setIsLearner(true)
                 .build();
         V3Calls calls = v3(options()).calls();
-        // etcd rejects new members until its peers have been connected for five seconds.
+        // Retry, because etcd rejects new members until its peers have been connected for five seconds.
         await(
                 "the learner is added",
                 () -> calls.call(V3Method.MEMBER_ADD, request).value().hasMember());

@@ -114,7 +114,7 @@ final class WatcherFleet implements AutoCloseable {
             int end = received.indexOf(END_OF_HEADERS);
             return switch (stage) {
                 case WAITING -> end >= 0;
-                // Include the terminating chunk, which the next poll would otherwise read.
+                // Wait for the final HTTP chunk too, so that it is not read as part of the next long poll's response.
                 case NOTIFIED -> end >= 0 && received.indexOf("\r\n0\r\n\r\n", end) >= 0;
             };
         }

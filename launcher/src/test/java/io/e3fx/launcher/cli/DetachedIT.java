@@ -116,7 +116,7 @@ class DetachedIT {
     }
 
     @Test
-    void ejectedClusterServesSameData() throws Exception {
+    void ejectedScriptAndProcfileStartClusterWithSameData() throws Exception {
         Matcher endpoints = ENDPOINTS.matcher(run("env", "-s", "sh").out());
         assertThat(endpoints.find()).isTrue();
         try (V2Client client = new V2Client(Endpoint.parseList(endpoints.group(1)))) {

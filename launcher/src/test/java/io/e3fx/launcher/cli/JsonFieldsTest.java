@@ -65,7 +65,7 @@ class JsonFieldsTest {
                 .allSatisfy((field, types) -> assertThat(documented.getOrDefault(field, Set.of()))
                         .as(field)
                         .containsAll(types));
-        // A stopped member reports no faults, so the fields of a fault do not appear.
+        // Every documented field must be printed, except the fields of a fault, because a stopped member has no faults.
         assertThat(documented.keySet())
                 .allSatisfy(field -> assertThat(field.contains("faults[]")
                                 || field.contains("clientFaults[]")

@@ -13,8 +13,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The field paths of one or more JSON documents, such as {@code faults[].peer}, each with its types: text, number,
- * boolean, list, list of text, object or null. A top-level list is omitted from the paths. Immutable.
+ * Maps each field path of one or more JSON documents, such as {@code faults[].peer}, to the types found there. The
+ * types are text, number, boolean, list, list of text, object and null. If a document is a list, the paths start at its
+ * elements. Immutable.
  */
 public record JsonShape(Map<String, Set<String>> types) {
 

@@ -80,7 +80,7 @@ class MainTest {
     }
 
     @Test
-    void examplesUseAllThreeMembers() {
+    void usageExamplesOfUpCommandUseAllThreeMembers() {
         assertThat(UpReport.examples(
                         Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3"),
                         Shell.SH,

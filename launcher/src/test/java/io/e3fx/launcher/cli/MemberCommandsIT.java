@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MemberCommandsIT {
 
     /**
-     * How long a request to an isolated member may take to fail: 6 s for the request timeout and two election timeouts,
-     * plus a margin for a busy machine.
+     * How long a request to an isolated member may take to fail. The request timeout and two election timeouts add up
+     * to 6 s; the rest is a margin for a busy machine.
      */
     private static final Duration FAILURE_DEADLINE = Duration.ofMillis(7500);
 

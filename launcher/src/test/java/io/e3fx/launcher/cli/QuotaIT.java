@@ -42,7 +42,7 @@ class QuotaIT {
     }
 
     @Test
-    void commandsReportNospaceAndMoreMemoryResolvesIt() throws Exception {
+    void commandsReportNospaceAlarmAndLargerHeapAllowsWritesAgain() throws Exception {
         int written = 0;
         while (put("key" + written, 1_000_000) == 200) {
             written++;

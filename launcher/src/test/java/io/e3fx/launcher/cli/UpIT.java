@@ -86,7 +86,7 @@ class UpIT {
     }
 
     @Test
-    void upCommandRejectsSecondInstanceAndExitsOnDownCommand() throws Exception {
+    void secondUpIsRejectedAndDownStopsFirstUp() throws Exception {
         awaitLine(SERVING);
         assertSecondUpIsRejectedInOneLine();
 
@@ -100,7 +100,7 @@ class UpIT {
     }
 
     @Test
-    void membersExitWithKilledOwnerAndKeepTheirData() throws Exception {
+    void membersExitWhenOwnerIsKilledAndKeepTheirData() throws Exception {
         awaitLine(SERVING);
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
             client.set("/kept", "yes");

@@ -184,7 +184,7 @@ class ClientFaultsIT {
      */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-    void documentedExamplePrintsItsBalances() throws Exception {
+    void documentedExamplePrintsExpectedOutput() throws Exception {
         String example = Pattern.compile("(?s)```sh\n(.*?)```")
                 .matcher(Files.readString(Path.of("../docs/test-your-program.md")))
                 .results()

@@ -217,7 +217,7 @@ final class PatroniNode implements AutoCloseable {
                 .filter(process -> commandLine(process).contains(data().toString()));
     }
 
-    /** A zombie process counts as gone. */
+    /** Whether the process has exited. A zombie counts as exited. */
     private static boolean isGone(ProcessHandle process) {
         return !process.isAlive() || commandLine(process).isEmpty();
     }

@@ -43,7 +43,7 @@ class ClusterOpeningTest {
     private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 
     @Test
-    void recordsShiftedClientPortAndRestoresOriginalWhenFree() throws Exception {
+    void replacesBusyClientPortAndReturnsToItOnceFree() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         ClusterLayout before = new KnownCluster(folder).readStatus().layout();
         int busyPort = before.member("etcd2").ports().clientPort();
@@ -135,7 +135,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void takeOverKeepsPortsOfMemberWhosePeerPortIsBusy() throws Exception {
+    void takingOverClusterDoesNotReassignPortsWhenPeerPortIsBusy() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         ClusterLayout layout = new KnownCluster(folder).readStatus().layout();
         MemberPorts ports = layout.member("etcd2").ports();
@@ -153,7 +153,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void busyPeerPortFailsStartWithErrorNamingPortHolder() throws Exception {
+    void startFailsAndNamesClusterThatHoldsPeerPort() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         Path twin = Files.createDirectories(clusters.resolve("twin"));
         Files.copy(folder.resolve("cluster.json"), twin.resolve("cluster.json"));

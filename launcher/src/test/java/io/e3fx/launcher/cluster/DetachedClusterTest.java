@@ -25,7 +25,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests commands to a detached cluster whose members have died or are simulated by another program. */
+/**
+ * Tests commands on a detached cluster. No real member runs: each member is either dead or represented by a dummy
+ * process.
+ */
 class DetachedClusterTest {
 
     private static final Duration FAULT_DURATION = Duration.ofSeconds(1);
@@ -80,7 +83,7 @@ class DetachedClusterTest {
 
     @Test
     void attemptsStartIfAllMembersAreDead() {
-        // The start fails, because the test's runtime has no Java executable.
+        // The error about the missing Java executable proves that the start was attempted.
         assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd1")), runtime))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class)

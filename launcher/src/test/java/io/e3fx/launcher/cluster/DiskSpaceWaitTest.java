@@ -64,7 +64,10 @@ class DiskSpaceWaitTest {
         }
     }
 
-    /** A member can exit repeatedly although the disk has free space, for example because of a disk quota. */
+    /**
+     * Restarts need a backoff, because a member can keep exiting although the disk has free space, for example if a
+     * disk quota is exceeded.
+     */
     @Test
     void backsOffAfterRepeatedExits() {
         List<Long> pauses = new ArrayList<>();

@@ -62,7 +62,7 @@ class OrphanedMembersTest {
     }
 
     @Test
-    void downKillsPausedOrphan() throws Exception {
+    void downCommandKillsPausedOrphan() throws Exception {
         Signals.pause(member.pid());
         KnownCluster cluster = new KnownCluster(folder);
 

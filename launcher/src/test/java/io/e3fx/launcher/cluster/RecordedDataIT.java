@@ -96,7 +96,7 @@ class RecordedDataIT {
         return ByteSequence.from(text, UTF_8);
     }
 
-    /** Takes a snapshot of all writes, so that a restart cannot recover them from the log instead. */
+    /** Takes a Raft snapshot, so that a restart must recover all writes from the snapshot rather than from the log. */
     private static void takeSnapshot(MemberLayout member) throws Exception {
         String token = Files.readString(member.dataDirectory().resolve("member").resolve("admin-token"));
         HttpRequest request = HttpRequest.newBuilder(URI.create(member.endpoint() + "/e3fx/v1/admin/snapshot"))

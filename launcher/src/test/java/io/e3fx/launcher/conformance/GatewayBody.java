@@ -114,7 +114,10 @@ final class GatewayBody {
         return Base64.getEncoder().encodeToString(WireClient.bytes(text));
     }
 
-    /** Decodes base64, representing invalid UTF-8 as {@link WireClient#bytes} expects. */
+    /**
+     * Decodes base64 to text. Each byte that is not valid UTF-8 becomes a lone surrogate, which is the form that
+     * {@link WireClient#bytes} expects.
+     */
     private static String decoded(String base64) {
         byte[] decoded = Base64.getDecoder().decode(base64);
         CharsetDecoder decoder = UTF_8.newDecoder();

@@ -133,7 +133,8 @@ final class GatewayComparison {
         return switch (got) {
             case JsonValue.Text(var text)
             when pattern.startsWith("<ttl:") ->
-                // Accept a TTL one second higher, because e3fx may respond before the first second has passed.
+                // Also accept a remaining TTL that is one second higher than recorded, because e3fx may respond before
+                // the TTL has begun to count down.
                 names.matchesNumber(pattern, text) || names.matchesNumber(pattern, "" + (Long.parseLong(text) - 1));
             case JsonValue.Text(var text) -> names.matches(pattern, text);
             case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.matches(pattern, digits);
@@ -148,7 +149,8 @@ final class GatewayComparison {
                         () -> add(where + ": " + name + " is missing")));
         Optional<JsonValue> message = got.field("message");
         ((JsonValue.Fields) got).values().forEach((name, value) -> {
-            // Allow these extra fields. They vary between gateway versions, and e3fx sends all to support every client.
+            // Allow these extra error fields. Different gateway versions send different ones, and e3fx sends all of
+            // them to support every client.
             boolean isRedundant = (name.equals("error") && Optional.of(value).equals(message))
                     || name.equals("grpc_code")
                     || name.equals("http_code");
@@ -160,7 +162,7 @@ final class GatewayComparison {
 
     /**
      * Compares a JSON array with its recording. If the expected list starts with {@code <some>}, extra elements are
-     * allowed. Members and keys may be in any order.
+     * allowed. The order of elements is ignored in arrays named {@code members} or {@code keys}.
      */
     private void elements(String where, List<JsonValue> expected, List<JsonValue> got) {
         if (!expected.isEmpty() && expected.getFirst().equals(new JsonValue.Text("<some>"))) {

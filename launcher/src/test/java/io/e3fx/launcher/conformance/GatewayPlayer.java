@@ -37,7 +37,11 @@ final class GatewayPlayer {
     /** A call whose responses are read in the background. */
     private record Stream(String call, URI member, BackgroundRequest background) {}
 
-    /** Discovers the members. All timeouts are multiplied by {@code slow}. */
+    /**
+     * Creates a player, and reads the members' IDs, names and URLs from the cluster.
+     *
+     * @param slow the factor by which all timeouts are multiplied
+     */
     GatewayPlayer(List<URI> members, double slow) {
         this.members = members;
         this.slow = slow;

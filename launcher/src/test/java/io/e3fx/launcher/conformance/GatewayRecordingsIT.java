@@ -51,8 +51,8 @@ class GatewayRecordingsIT {
     }
 
     private Stream<DynamicTest> play(int size, Predicate<JsonValue> selected) throws Exception {
-        // The recording lease-grant-short needs etcd's default election timeout, which determines the minimum TTL. The
-        // recording http-cors sends the origin http://example.org.
+        // Two recordings need these flags. lease-grant-short needs etcd's default election timeout, which determines
+        // the minimum TTL, and http-cors sends the origin http://example.org.
         MemberProcesses members =
                 MemberProcesses.start(folder, size, "--election-timeout=1000", "--cors=*,http://example.org");
         GatewayPlayer player = new GatewayPlayer(members.clientUrls(), SLOW);

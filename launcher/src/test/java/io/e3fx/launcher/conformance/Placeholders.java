@@ -96,7 +96,10 @@ final class Placeholders {
                         .matches();
     }
 
-    /** Returns whether a number matches a placeholder. A remaining TTL may be up to {@code slow} seconds too low. */
+    /**
+     * Returns whether a number matches a placeholder. Because a TTL counts down, it may be up to {@code slow} seconds
+     * lower than expected.
+     */
     boolean matchesNumber(String expected, String digits) {
         Matcher ttl = TTL.matcher(expected);
         if (!ttl.matches()) {

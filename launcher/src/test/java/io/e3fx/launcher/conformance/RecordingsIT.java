@@ -22,9 +22,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real members must reproduce the recorded responses of etcd 3.4.23 byte for byte. Each recording is replayed through a
- * follower of a three-member cluster, and through a leader, which is a single member unless the recording needs three.
- * Indexes must be exact, so each cluster replays one recording at a time; the two clusters run concurrently.
+ * Checks that real members reproduce the recorded responses of etcd 3.4.23 byte for byte.
+ *
+ * <p>Each recording is replayed through a follower and through a leader. The follower belongs to a three-member
+ * cluster. The leader is that of a one-member cluster, unless the recording needs three members. The two clusters run
+ * concurrently, but each replays one recording at a time, because the indexes in the responses must match exactly.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -10,7 +10,10 @@ import java.util.function.LongSupplier;
  */
 final class ReplayPace {
 
-    /** The tolerated lag. The most time-sensitive recording, ttl-renewed-survives, fails at a lag of 0.6 s. */
+    /**
+     * How far a replay may fall behind its recording. The most time-sensitive recording, ttl-renewed-survives, fails at
+     * a lag of 0.6 s.
+     */
     private static final Duration MAX_LAG = Duration.ofMillis(500);
 
     private static final int MAX_REPLAYS = 3;

@@ -22,8 +22,8 @@ record ProgramOutcome(int status, String out, String err) {
     }
 
     /**
-     * Returns a copy that is independent of the members' order and of which one is the leader: lines and list elements
-     * are sorted, and leaders are only counted.
+     * Returns a copy that depends neither on the order of the members nor on which member is the leader. Lines and list
+     * elements are sorted, and leaders are only counted.
      */
     ProgramOutcome ofAnyMember() {
         long leaders =

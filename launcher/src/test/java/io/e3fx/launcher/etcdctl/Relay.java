@@ -52,8 +52,8 @@ public final class Relay implements AutoCloseable {
             return;
         }
         clientPorts.clear();
-        // Connections are accepted in order, so once this probe is accepted, all earlier connections have been accepted
-        // too.
+        // Wait until the relay has accepted all pending connections. It accepts them in order, so open one more and
+        // wait for that one.
         try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port())) {
             ClusterFixture.await(
                     "the relay accepts", ClusterFixture.TIMEOUT, () -> clientPorts.contains(probe.getLocalPort()));

@@ -66,7 +66,7 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void ignoresHints() {
+    void ignoresUsageHintsOnStandardError() {
         assertThat(differences(Program.OURS, new ProgramOutcome(0, "one\n", "Try: x --help\n"), SECOND))
                 .isEmpty();
     }

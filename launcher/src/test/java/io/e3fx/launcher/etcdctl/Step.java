@@ -18,7 +18,10 @@ sealed interface Step {
     enum Strictness {
         /** All output must match. */
         EXACT,
-        /** The text on standard error may differ, but it must be empty either in both runs or in neither. */
+        /**
+         * The error texts of etcdctl and e3fx may differ. But if one of them writes to standard error, the other must
+         * too.
+         */
         SOME_ERROR,
         /** e3fx must exit with the same status and print something; its help text differs from etcdctl's. */
         USAGE

@@ -74,7 +74,7 @@ class CrossSiteRequestsIT {
     private MemberProcesses defaultMember;
     private MemberProcesses permissiveMember;
 
-    /** A request; {@code headers} are whole lines. */
+    /** An HTTP request. Each line of {@code headers} ends with CRLF. */
     private record Sent(String method, String target, String headers, String body) {
         Sent with(String more) {
             return new Sent(method, target, headers + more + "\r\n", body);
@@ -134,7 +134,7 @@ class CrossSiteRequestsIT {
                 EVIL + "|Referer: http://localhost/",
                 EVIL + "|Access-Control-Request-Method: PUT",
             })
-    void rejectsCrossSiteWritesWithOnlyOriginHeader(String headers) throws Exception {
+    void rejectsCrossSiteWritesBasedOnOriginHeader(String headers) throws Exception {
         assertAllAreRejected(defaultMember, WRITES, headers.replace("|", "\r\n"), 403);
         assertAllAreRejected(permissiveMember, WRITES, headers.replace("|", "\r\n"), 403);
     }
@@ -223,7 +223,7 @@ class CrossSiteRequestsIT {
     }
 
     @Test
-    void servesPlainOptionsAndReadsThatOnlyAddOriginLikeEtcd() throws Exception {
+    void servesPlainOptionsRequestAndGetWithForeignOriginAsEtcdDoes() throws Exception {
         Response options = response(defaultMember, new Sent("OPTIONS", "/v2/keys", "", ""), own(defaultMember));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");

@@ -42,7 +42,8 @@ class FuzzIT {
     private static final long SEED = Long.getLong("e3fx.fuzz.seed", 1);
 
     /**
-     * The number of requests before the baseline is measured, so that the member has created its threads and caches.
+     * The number of warm-up requests. They let the member create its threads and caches before its baseline resource
+     * usage is measured.
      */
     private static final long WARM_UP = 1_000;
 

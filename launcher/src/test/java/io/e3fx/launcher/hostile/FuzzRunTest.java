@@ -50,7 +50,7 @@ class FuzzRunTest {
     }
 
     @Test
-    void seedAndNumberAlwaysGiveTheSameRequest() {
+    void sameSeedAndRequestNumberGenerateSameRequest() {
         for (long number = 0; number < 500; number++) {
             FuzzedRequest request = RequestGenerator.request(42, number);
             FuzzedRequest again = RequestGenerator.request(42, number);

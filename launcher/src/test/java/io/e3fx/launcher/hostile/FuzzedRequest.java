@@ -28,7 +28,7 @@ record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, Str
         return WAITS.matcher(new String(bytes(), ISO_8859_1)).find();
     }
 
-    /** Returns whether any request may be HTTP/1.0. */
+    /** Returns whether the data may contain an HTTP/1.0 request. */
     boolean mayBeHttp10() {
         return new String(bytes(), ISO_8859_1).contains("HTTP/1.0");
     }

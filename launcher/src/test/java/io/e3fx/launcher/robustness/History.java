@@ -37,7 +37,7 @@ record History(
     record Response(long revision, boolean succeeded, List<Entry> entries) implements Outcome {}
 
     enum Failure implements Outcome {
-        /** The request may take effect once, at any time after it was sent. */
+        /** The outcome is unknown. The request may take effect at most once, at any time after it was sent. */
         UNKNOWN,
         COMPACTED,
         LEASE_NOT_FOUND

@@ -54,7 +54,10 @@ final class Workload implements AutoCloseable {
     private final AtomicLong acknowledgedPuts = new AtomicLong();
     private volatile boolean stopped;
 
-    /** The watcher that supplies the event log of the {@link History}. No compaction goes beyond its revision. */
+    /**
+     * The watcher that supplies the event log of the {@link History}. A compaction waits for this watcher to catch up,
+     * so that it misses no event.
+     */
     private final Watcher logWatcher;
 
     Workload(Recorder recorder, SplittableRandom random) {
@@ -81,7 +84,8 @@ final class Workload implements AutoCloseable {
 
     /** Appends to the Raft log until the members have purged all entries that it currently contains. */
     void outgrowLog(int partitionedSlot) throws Exception {
-        // Use only one client per member, because a member batches concurrent requests into one entry.
+        // Use only one client per member, so that each request adds a log entry. A member would batch concurrent
+        // requests into one entry.
         AtomicLong entries = new AtomicLong();
         List<Callable<Long>> padders = IntStream.range(0, SIZE)
                 .filter(slot -> slot != partitionedSlot)
@@ -136,7 +140,8 @@ final class Workload implements AutoCloseable {
             pause(100);
         }
         sampleMembers();
-        // These new watchers replay each member's stored history since the last compaction.
+        // Add a new watcher for each member, to replay the history that the member has stored since the last
+        // compaction.
         IntStream.range(0, SIZE).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
         long revision = recorder.highestRevision();
         for (Watcher watcher : watchers) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileImportTest {
 
     @Test
-    void afterPreviewIgnoresFileEditsAndSkipsKeysWrittenByOthers(@TempDir Path folder) throws Exception {
+    void importsFileAsPreviewedAndSkipsKeysCreatedSincePreview(@TempDir Path folder) throws Exception {
         Path path = Files.writeString(folder.resolve(".env"), "a=file\nb=file\n");
         Key a = new Key(Bytes.of("a"));
         try (TestKit kit = new TestKit();

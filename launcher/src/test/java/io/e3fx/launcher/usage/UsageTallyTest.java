@@ -34,7 +34,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void boundedTreeKeepsExactTotals() {
+    void totalsStayExactWhenNodeLimitIsExceeded() {
         Random random = new Random(8);
         NavigableMap<String, Integer> keys = new TreeMap<>();
         while (keys.size() < 3 * UsageTally.MAX_NODES) {

@@ -72,7 +72,7 @@ public record CertificateIssuer(String name, KeyPair keys) {
     /** Returns a DER certificate that is valid for the given number of years from {@code start}, which is in UTC. */
     public byte[] issue(String subject, PublicKey key, Purpose purpose, OffsetDateTime start, int years)
             throws GeneralSecurityException {
-        // Strict verifiers, such as Python's, require the key identifiers.
+        // Include the subject and authority key identifiers, because strict verifiers, such as Python's, require them.
         byte[] extensions = sequence(
                 extension(SUBJECT_KEY_ID, element(OCTETS, id(key))),
                 extension(AUTHORITY_KEY_ID, sequence(element(KEY_ID, id(keys.getPublic())))),

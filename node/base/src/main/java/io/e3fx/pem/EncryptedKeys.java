@@ -23,8 +23,8 @@ final class EncryptedKeys {
     /** Decrypts an encrypted PKCS #8 key and returns it as plain PKCS #8. */
     static byte[] pkcs8(byte[] der, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
-        // Older schemes are named after their cipher ("PBEWith..."). For PBES2, the name must be taken from the
-        // parameters.
+        // Find the cipher name. For older schemes it is the algorithm name ("PBEWith..."); for PBES2 it is in the
+        // algorithm parameters.
         String name = info.getAlgName().startsWith("PBEWith")
                 ? info.getAlgName()
                 : info.getAlgParameters().toString();

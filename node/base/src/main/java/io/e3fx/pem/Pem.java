@@ -245,8 +245,8 @@ public final class Pem {
         if (blocks.isEmpty() && begin.find()) {
             throw invalid(path, "tls: PEM block " + begin.group(1) + " has no END line");
         }
-        // Skip blocks that follow other text on their line, because a commented-out certificate must not be trusted. If
-        // every block follows other text, accept those that are not commented out.
+        // Prefer blocks whose BEGIN marker starts its line, because a commented-out certificate must not be trusted. If
+        // there are none, accept the other blocks unless their line starts with a comment marker.
         List<Block> regular = blocks.stream()
                 .filter(found -> found.prefix().matches("\\P{Graph}*"))
                 .toList();

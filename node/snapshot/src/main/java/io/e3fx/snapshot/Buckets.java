@@ -235,7 +235,10 @@ final class Buckets {
         return new Pair(bigEndian(lease.id()), fields.build().toByteArray());
     }
 
-    /** Encodes a user. Its roles, like a role's permissions, are sorted, because etcd finds them by binary search. */
+    /**
+     * Encodes a user. The user's roles are sorted, because etcd finds them by binary search. A role's permissions are
+     * sorted for the same reason.
+     */
     private static Pair row(User user) {
         var options = UnknownFieldSet.newBuilder().mergeField(1, field(user.noPassword() ? 1 : 0));
         var fields = UnknownFieldSet.newBuilder()

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class DatabaseFile implements Closeable {
     private static final int HASH_BYTES = 32;
 
-    /** etcd detects that a file ends in a SHA-256 hash by taking the file length modulo this size. */
+    /**
+     * A database's length is a multiple of this size. As in etcd, a remainder of 32 bytes means that a SHA-256 hash is
+     * appended.
+     */
     private static final int SECTOR_BYTES = 512;
 
     static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;
@@ -92,7 +95,10 @@ final class DatabaseFile implements Closeable {
         }
     }
 
-    /** Checks the WAL for writes after the given Raft index. Call it only once: it deletes an unpacked WAL. */
+    /**
+     * Checks the WAL for writes after the given Raft index. Call this method only once, because it deletes the WAL if
+     * that was unpacked from an archive.
+     */
     LaterWrites checkWal(long appliedIndex) throws InterruptedException {
         LaterWrites writes = hasHash() ? new LaterWrites.None() : WalReader.laterWrites(path, appliedIndex);
         // Delete the unpacked files now, so that no copy remains if the process is killed. The open database stays

@@ -5,8 +5,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Whether etcd has accepted writes that a database lacks. etcd syncs a write to its WAL before it responds, but commits
- * {@code member/snap/db} in batches and replays the missing writes from the WAL on startup. We read only the database.
+ * Describes whether a database file lacks writes that etcd has accepted. etcd syncs a write to its WAL before it
+ * responds, but commits {@code member/snap/db} only in batches. etcd recovers the difference by replaying the WAL on
+ * startup. e3fx loads keys only from the database, so it would miss those writes.
  */
 public sealed interface LaterWrites {
 

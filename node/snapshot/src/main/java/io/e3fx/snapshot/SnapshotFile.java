@@ -36,7 +36,7 @@ public final class SnapshotFile implements Closeable {
         void visit(Change change) throws IOException, InterruptedException;
     }
 
-    /** Where a row's value is in the file, and its CRC-32C when it was first read. */
+    /** The position of a bbolt row's value in the file, and the CRC-32C that the value had when it was first read. */
     record Location(long offset, int bytes, int crc) {}
 
     interface RowVisitor {
@@ -147,8 +147,8 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Returns whether etcd had accepted writes that were not yet in this database when it was opened. Callers that show
-     * or copy the keys must warn about such missing writes.
+     * Returns whether this database lacked writes that etcd had already accepted when the file was opened. Callers that
+     * show or copy the keys must warn about such missing writes.
      */
     public LaterWrites laterWrites() {
         return laterWrites;

@@ -111,7 +111,8 @@ final class WalReader {
                 throw new EOFException(file + " has no records");
             }
             for (; frame != 0; frame = readFrame(in)) {
-                // If the highest bit is set, the highest byte has the length of the padding.
+                // The low seven bytes of the length field hold the record's length. The top byte holds the padding's
+                // length if its highest bit is set.
                 long recordBytes = frame & ~(0xffL << 56);
                 if (recordBytes > MAX_RECORD_BYTES) {
                     throw new IOException(file + " has an oversized record");

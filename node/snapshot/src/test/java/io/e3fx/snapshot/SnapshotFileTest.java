@@ -120,7 +120,10 @@ class SnapshotFileTest {
         }
     }
 
-    /** The counts lie at bbolt's page boundaries: one change fills a leaf page, and 100 leaves fill a branch page. */
+    /**
+     * The counts are chosen to test bbolt's page boundaries. Each change in this test fills a leaf page, and 100 leaves
+     * fill a branch page.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 100, 101, 201})
     void writesBoltTreesOfAnySize(int count) throws Exception {

@@ -24,7 +24,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * configuration file either has the same meaning here or is rejected (docs/etcd.md).
  */
 final class ConfigFile {
-    /** The keys of the client and peer TLS sections. The matching flag names are not accepted as top-level keys. */
+    /**
+     * The keys that the client and peer TLS sections have in common. These settings must be inside a section, and are
+     * rejected at the top level of the file.
+     */
     private static final List<String> SECTION_KEYS = List.of(
             "cert-file",
             "key-file",
@@ -165,8 +168,8 @@ final class ConfigFile {
         if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
-        // Use the default, because etcd lets a file omit advertise-client-urls. On the command line and in the
-        // environment, listen-client-urls requires it.
+        // Fall back to the default advertise-client-urls, because etcd lets a file set listen-client-urls alone. The
+        // command line and the environment must set both.
         String advertised = Flags.ADVERTISE_CLIENT_URLS.defaultText();
         try {
             settings = settings.plus(Flags.ADVERTISE_CLIENT_URLS, advertised);

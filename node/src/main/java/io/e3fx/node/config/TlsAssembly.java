@@ -43,7 +43,7 @@ final class TlsAssembly {
                 new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
     }
 
-    /** Returns the peer TLS settings; empty if the listen URLs, which all have the same scheme, are http. */
+    /** Returns the peer TLS settings, or empty if the listen URLs use http. All of these URLs have the same scheme. */
     static Optional<TlsSettings> peer(
             FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> selfSigned)
             throws ConfigException {

@@ -70,7 +70,7 @@ public final class ClientFaults {
                 .toList();
     }
 
-    /** The number of holds that have not ended. */
+    /** The number of holds (futures that affected calls wait for) that have not completed. */
     public int holdCount() {
         return releases.size();
     }
@@ -81,8 +81,8 @@ public final class ClientFaults {
     }
 
     /**
-     * Returns a hold if a fault of this kind affects a call. The hold completes when the fault ends or, for a delay
-     * fault, when the longest matching delay has elapsed.
+     * Returns a future that a call must wait for, if a fault of this kind affects the call. The future completes when
+     * the fault ends or, for a delay fault, when the longest matching delay has elapsed.
      *
      * @param matchesPrefix whether the call concerns keys with a given prefix; called on any thread
      */
@@ -111,7 +111,7 @@ public final class ClientFaults {
                         fault.kind() == kind && (fault.prefix().isEmpty() || matchesPrefix.test(fault.prefix())));
     }
 
-    /** Returns a hold that completes the next time that {@link #disconnectWatchesAfter} ends the watch streams. */
+    /** Returns a future that completes the next time that {@link #disconnectWatchesAfter} ends the watch streams. */
     public CompletableFuture<Void> nextDisconnect() {
         int before = disconnects.get();
         return holdWhile(() -> disconnects.get() == before);

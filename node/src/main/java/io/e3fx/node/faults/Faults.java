@@ -65,10 +65,10 @@ public final class Faults {
     }
 
     /**
-     * Returns the current effect on a message. Refusing takes precedence over dropping, and dropping over delaying;
-     * delays add up.
+     * Returns the combined effect of the active faults on a message. Refusing takes precedence over dropping, and
+     * dropping over delaying; delays add up.
      *
-     * @param peer empty if unknown, in which case only faults for all peers apply
+     * @param peer the other member; if it is unknown (empty), only the faults that target all peers apply
      */
     public Optional<Effect> effectOn(Optional<MemberId> peer, Direction direction) {
         if (faults.isEmpty()) {

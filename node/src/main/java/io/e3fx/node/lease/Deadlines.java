@@ -21,7 +21,10 @@ import java.util.function.LongSupplier;
  * machine sleeps, although no client can renew its lease during that time.
  */
 final class Deadlines {
-    /** The clock is read twice a second, so a gap longer than this means that the process was paused. */
+    /**
+     * The longest normal interval between two readings of the clock. The clock is read twice a second, so a longer gap
+     * means that the process was paused.
+     */
     static final Duration MAX_GAP = Duration.ofSeconds(2);
 
     /**
@@ -31,8 +34,8 @@ final class Deadlines {
     static final int MAX_BATCH_LEASES = 500;
 
     /**
-     * A batch of expired leases ends once its leases have this many keys, because deleting each key takes about 10 µs
-     * on the apply thread.
+     * No more expired leases are added to a batch once it has this many keys. This limits how long the batch occupies
+     * the apply thread, where deleting a key takes about 10 µs.
      */
     static final int MAX_BATCH_KEYS = 2000;
 

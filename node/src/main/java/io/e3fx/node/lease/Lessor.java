@@ -40,10 +40,10 @@ public final class Lessor implements LeaseTimes {
     private volatile CompletableFuture<?> checkpointing = CompletableFuture.completedFuture(null);
 
     /**
-     * Maps the ID of each lease that this member has checkpointed to the sequence number of the checkpoint proposal,
-     * which may still be pending.
+     * The leases that this member has checkpointed. Maps each lease ID to the sequence number of its checkpoint
+     * proposal, which may still be pending.
      *
-     * <p>Proposals that set or clear a checkpoint are submitted under this map's lock, which fixes their order. A
+     * <p>Proposals that set or clear a checkpoint are submitted under this map's lock, which determines their order. A
      * member's proposals are applied in order or not at all, so a checkpoint is never applied after the proposal that
      * clears it.
      */

@@ -12,8 +12,8 @@ public enum DataFormat {
     /** Adds the v3 store. */
     TWO(2),
     /**
-     * Adds a configurable learner limit and lease checkpoints. The first command that needs this format triggers the
-     * upgrade.
+     * Adds a configurable learner limit and lease checkpoints. A cluster upgrades to this format when a command first
+     * needs it.
      */
     THREE(3);
 

@@ -9,8 +9,8 @@ package io.e3fx.node.machine;
  */
 public record Heap(long bytes) {
     /**
-     * The threshold above which a larger share of the heap goes to keys (see {@link #keyCapacityBytes}). The program
-     * and in-flight requests need hardly more memory in a larger heap.
+     * The heap size above which a larger share of the heap goes to keys (see {@link #keyCapacityBytes}). The share can
+     * grow because the memory needed for the program and for in-flight requests is almost constant.
      */
     private static final long SMALL_BYTES = 384L << 20;
 
@@ -18,8 +18,8 @@ public record Heap(long bytes) {
     private static final long MIN_BYTES = 48L << 20;
 
     /**
-     * The request size limit regardless of heap size, because a JSON request and its log entry must each fit in an
-     * array.
+     * The upper limit on the request size, however large the heap is. A JSON request and its log entry must each fit in
+     * a Java array.
      */
     public static final int MAX_REQUEST_BYTES = 512 << 20;
 
@@ -69,8 +69,9 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that the cluster's existing keys fit in the heap. They may take up to half of it, which exceeds the normal
-     * capacity. This is safe because the cluster rejects further growth once this member has published its capacity.
+     * Checks that the cluster's existing keys take at most half of the heap. That is more than
+     * {@code keyCapacityBytes()} allows, but it is safe: once this member has published its capacity, the cluster
+     * rejects further growth.
      *
      * @throws InsufficientHeapException with a one-line message if the keys do not fit
      */

@@ -16,8 +16,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * Encodes the v3 store for snapshots: alarms, quotas, leases, all key versions, and the change log as positions in the
- * version list. Derived data is omitted, so equal stores have identical encodings.
+ * Encodes the v3 store for snapshots: alarms, quotas, leases, all key versions and the change log. Each change is
+ * encoded as an index into the list of versions. Derived data is omitted, so equal stores have identical encodings.
  */
 final class V3StoreCodec {
     private V3StoreCodec() {}

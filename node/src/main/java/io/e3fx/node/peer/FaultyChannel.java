@@ -65,8 +65,8 @@ final class FaultyChannel {
     }
 
     /**
-     * Fails the dropped calls when the fault is cleared. Polls, because a caller that is awaiting a response may make
-     * no further calls.
+     * Closes the connection once the drop fault is cleared, so that the dropped calls fail. Polls the fault instead of
+     * checking it on the next call, because a caller that awaits a response may never make another call.
      */
     private void closeAfterDrop() {
         CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {

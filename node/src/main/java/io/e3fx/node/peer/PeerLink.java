@@ -163,7 +163,7 @@ public final class PeerLink implements AutoCloseable {
         return state != State.CLOSED;
     }
 
-    /** Switches to a new connection and sends the queued calls first. */
+    /** Switches to a new connection, and sends the calls that were queued while connecting. */
     private synchronized void connected(PeerConnection wire) throws IOException {
         if (state == State.CLOSED) {
             throw new IOException("this member is stopping");
@@ -218,7 +218,10 @@ public final class PeerLink implements AutoCloseable {
         return calls;
     }
 
-    /** Returns the failure for the pending calls. If there is a connection, the peer may already have received them. */
+    /**
+     * Returns the exception with which to fail the pending calls. If there is a connection, they count as lost rather
+     * than not sent, because the peer may already have received them.
+     */
     private PeerException pendingCallFailure(String reasonText) {
         return connection == null
                 ? notSent(reasonText)

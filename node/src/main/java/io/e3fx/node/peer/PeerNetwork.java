@@ -97,8 +97,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Reopens all connections to an unresponsive member. After prolonged packet loss, TCP may retransmit as rarely as
-     * every two minutes.
+     * Reopens all connections to an unresponsive member. The old connections could be slow to recover, because after
+     * prolonged packet loss TCP may retransmit only every two minutes.
      */
     public void reconnect(MemberId member) {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::reconnect);

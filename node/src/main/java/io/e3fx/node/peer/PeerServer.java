@@ -31,8 +31,8 @@ public final class PeerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
 
     /**
-     * The connection limit; each connection has a thread. A peer normally opens two, and briefly more after a network
-     * outage.
+     * The maximum number of connections, each of which uses a thread. A peer normally opens two connections, and
+     * briefly more after a network outage.
      */
     private static final int MAX_CONNECTIONS = 1000;
 
@@ -199,7 +199,8 @@ public final class PeerServer implements AutoCloseable {
             }
         }
         connections.forEach(this::disconnect);
-        // The OS releases a port only when no thread is blocked in accept().
+        // Wait for the acceptor threads to exit, because the OS does not release a port while a thread is blocked in
+        // accept().
         for (Thread thread : acceptorThreads) {
             try {
                 thread.join();

@@ -158,7 +158,7 @@ final class PeerSockets {
 
     /**
      * Returns the TLS context, which is rebuilt when one of the TLS files changes. The new context does not resume old
-     * TLS sessions, so it detects a newly revoked certificate.
+     * TLS sessions, so it checks each peer's certificate again and detects a new revocation.
      */
     private SSLContext context(PeerTls peerTls) {
         TlsCredentials credentials = peerTls.credentials();

@@ -256,7 +256,8 @@ final class GroupCommit implements AutoCloseable {
      * Sends the batch once, and returns true if a member may have accepted it. Returns early once the batch is applied.
      */
     private boolean attempt(InFlightBatch current, byte[] bytes, long deadline) throws InterruptedException {
-        // Allow an extra second per 4 MiB: resending a large batch would only delay the first copy.
+        // Extend the timeout by a second per 4 MiB. A large batch takes longer to commit, and resending it too early
+        // would only slow down the attempt that is still in progress.
         Duration timeout = limits.attemptTimeout().plusSeconds(bytes.length >> 22);
         boolean maybeAccepted = true;
         try {

@@ -240,8 +240,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Prevents Ratis from exiting the JVM, which it would do even in tests, and silently if its logging is off. This
-     * member reports the failure instead.
+     * Prevents Ratis from exiting the JVM on a fatal error; this member reports the error instead. Ratis would exit
+     * even during tests, and would print nothing if its logging is off.
      */
     private static void disableRatisSystemExit() {
         Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
@@ -372,7 +372,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         appliedIndex.close();
     }
 
-    /** Sends a batch of this member to the leader. */
+    /** Sends a batch of this member's proposals to the leader. */
     private CompletableFuture<Void> send(byte[] batch) {
         RaftPeerId leader = division().getInfo().getLeaderId();
         if (leader == null) {
@@ -513,9 +513,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             senders.committed(batch.origin().member());
             if (!applied.state().membership().equals(membership)) {
                 membership = applied.state().membership();
-                // Send the commit index to all followers now, so that they apply the membership change without waiting
-                // for a heartbeat. A joining member may ask any of them for the membership, and this member may exit
-                // soon.
+                // Send the commit index to all followers now, so that they apply the membership change at once. The
+                // next heartbeat could be too late: a joining member may ask any follower for the membership, and this
+                // member may be about to exit.
                 senders.followers().forEach(senders::committed);
             }
         }

@@ -85,9 +85,9 @@ record RaftLimits(
     }
 
     /**
-     * Returns the size limit of the write queue and of the apply queue. Queued entries are cached anyway, so this
-     * equals the cache size. The minimum is the largest entry plus 1 MiB, because Ratis counts unapplied entries in
-     * whole MiB.
+     * Returns the size limit of the write queue and of the apply queue. The limit is normally the size of the entry
+     * cache, which holds the queued entries anyway. It is at least 1 MiB more than the largest entry, because Ratis
+     * measures unapplied entries in whole MiB.
      */
     int queuedBytes() {
         return Math.max(cachedBytes, entryBytes + (1 << 20));

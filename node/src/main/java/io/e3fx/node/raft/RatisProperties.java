@@ -31,8 +31,8 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.appendTimeout()));
         // A leader that was paused for longer than the election timeout must step down.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, election);
-        // Let a leader that lost its followers campaign again as soon as the others can (the default is 10 s): it may
-        // be the only member with an up-to-date log.
+        // By default, a leader that steps down after losing its followers waits 10 s before it campaigns again. Wait
+        // only the maximum election timeout, because it may be the only member with an up-to-date log.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.maxElectionTimeout()));
         // Keep running after a long pause, such as a laptop's sleep. By default, Ratis closes a server that was paused
         // for a minute.
@@ -53,7 +53,7 @@ final class RatisProperties {
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(limits.entryBytes() + 4096L));
-        // Both queue limits default to 64 MB, which exceeds the smallest supported heap.
+        // Set both queue limits, because their default of 64 MB exceeds the smallest supported heap.
         SizeInBytes queued = SizeInBytes.valueOf(limits.queuedBytes());
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, queued);
         RaftServerConfigKeys.Write.setByteLimit(properties, queued);
@@ -68,10 +68,10 @@ final class RatisProperties {
 
     private static void snapshots(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        // Keep the threshold low, so that SnapshotSchedule decides when to take a snapshot. Past the threshold, Ratis
-        // requests a snapshot after every entry.
+        // Past this threshold, Ratis requests a snapshot after every entry, and SnapshotSchedule decides whether to
+        // take one. Keep the threshold low, so that it never delays a snapshot that is due.
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Math.min(100, storage.snapshotEntries()));
-        // The state machine takes its own snapshot on shutdown, if that is worthwhile.
+        // Disable Ratis's snapshot on shutdown, because the state machine decides for itself whether to take one then.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         // Purge entries even if a follower lacks them, or the log would grow without bound while a member is down. That
         // follower gets a snapshot instead.

@@ -10,8 +10,8 @@ final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;
 
     /**
-     * The log growth at which a snapshot can be due before {@link #MIN_CHANGES} is reached. Without this threshold,
-     * large values could fill the disk first.
+     * A snapshot can be due once the log has grown by this many bytes, even with fewer than {@link #MIN_CHANGES}
+     * changes. Otherwise a few large values could fill the disk before a snapshot is taken.
      */
     private static final long MIN_BYTES = 64L << 20;
 

@@ -196,8 +196,8 @@ final class ClientActivity {
         }
 
         private void advance(long now) {
-            // Ignore a time in the previous minute: callers read the clock before they take the lock, so times may
-            // arrive out of order.
+            // Do not go back to the previous minute. Times may arrive out of order, because callers read the clock
+            // before they take the lock.
             if (now != minute && now != minute - 1) {
                 previous = now == minute + 1 ? List.copyOf(current) : List.of();
                 current.clear();

@@ -15,9 +15,9 @@ public final class ReadCounts {
 
     /** Whether a read is recursive. */
     public enum Depth {
-        /** One node. */
+        /** A non-recursive read. */
         NODE,
-        /** A node and its descendants. */
+        /** A recursive read. */
         TREE
     }
 
@@ -27,7 +27,11 @@ public final class ReadCounts {
         }
     }
 
-    /** Continues counting from {@code before}. */
+    /**
+     * Creates the counters.
+     *
+     * @param before the totals of the member's previous runs
+     */
     public ReadCounts(Reading before) {
         this.before = before;
         for (Depth depth : Depth.values()) {

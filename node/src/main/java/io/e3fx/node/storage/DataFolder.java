@@ -92,7 +92,7 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** The identity that a starting member claims. */
+    /** Supplies the identity of a starting member, as derived from its flags. */
     public interface IdentitySource {
         /** Returns the member name given on the command line. */
         String name();

@@ -38,7 +38,7 @@ record LogOwner(Path log) {
                         + identity.memberId() + "; give each member its own --wal-dir");
             }
         } else if (holdsData(log)) {
-            write(identity.dataId()); // Earlier releases did not write the owner file.
+            write(identity.dataId()); // Add the owner file, which earlier releases did not write.
         } else {
             throw new IOException(
                     "the log of member " + identity.memberId() + ", which records its votes, is missing from " + log

@@ -53,7 +53,7 @@ public record TlsSettings(
         /** One of these host names or IP addresses must be a subject alternative name. */
         record Hostname(List<String> names) implements AllowedName {}
 
-        /** The subject's common name must equal either one of these names or the whole comma-separated list. */
+        /** The subject's common name must equal one of these names, or all of them joined with commas. */
         record CommonName(List<String> names) implements AllowedName {}
     }
 

@@ -67,7 +67,7 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
         return users.values().stream().filter(user -> !isHidden(user.name())).map(V2User::withImplicitRootRole);
     }
 
-    /** Returns the roles to list, including root, except for names that start with {@code _}. */
+    /** Returns the roles to list, including root. Roles whose names start with {@code _} are hidden. */
     public Stream<V2Role> listedRoles() {
         return roles.plus(V2Role.ROOT.name(), V2Role.ROOT).values().stream().filter(role -> !isHidden(role.name()));
     }

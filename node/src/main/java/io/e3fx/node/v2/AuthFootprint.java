@@ -3,9 +3,9 @@ package io.e3fx.node.v2;
 import java.util.List;
 
 /**
- * Estimates the memory used by users and roles, as their text plus a fixed object overhead, so that all members get the
- * same result. The constants were measured on a 64-bit JVM with compressed references and rounded up. Changing them
- * changes the replicated state (docs/decisions.md).
+ * Estimates the memory used by users and roles. The estimate is the size of their text plus a fixed object overhead, so
+ * all members get the same result. The constants were measured on a 64-bit JVM with compressed references and rounded
+ * up. Changing them changes the replicated state (docs/decisions.md).
  */
 final class AuthFootprint {
     /** Bytes per user, including the map entry and hash but not the name and roles. */

@@ -16,7 +16,7 @@ public sealed interface AuthRejection {
     /** The root role cannot be modified, and the root user cannot be deleted while auth is enabled. */
     record Forbidden(String message) implements AuthRejection {}
 
-    /** The change would exceed the members' capacity. */
+    /** The change would exceed the storage limit for keys, users and roles. */
     record NoSpace(String message) implements AuthRejection {}
 
     /** The request is invalid or would change nothing. */

@@ -6,7 +6,6 @@ public sealed interface Content {
         return this instanceof Value(Bytes bytes) ? bytes.length() : 0;
     }
 
-    /** A directory. */
     record Folder() implements Content {}
 
     /**

@@ -13,8 +13,8 @@ public sealed interface KeyChange {
     record Rejected(StoreError error) implements KeyChange {}
 
     /**
-     * An event and the subtree that it removed. When a directory is deleted, a watcher of a key inside it is notified
-     * only if that key existed (recorded case watch-delete-parent).
+     * An event and the subtree that it removed. The subtree is needed because deleting a directory notifies a watcher
+     * of a key inside it only if that key existed (recorded case watch-delete-parent).
      *
      * @param removed the removed node, or an empty directory if nothing was removed
      */

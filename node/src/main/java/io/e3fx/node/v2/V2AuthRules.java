@@ -174,8 +174,8 @@ final class V2AuthRules {
     }
 
     /**
-     * Rejects a change that etcd rejects only after it has created its auth directories. If this is the first auth
-     * change, the etcd index therefore still advances.
+     * Rejects a change after initializing the auth state, because etcd creates its auth directories before it makes
+     * this check. The first auth change therefore advances the etcd index even if it is rejected.
      */
     private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
         return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));

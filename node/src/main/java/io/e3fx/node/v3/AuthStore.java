@@ -96,8 +96,8 @@ public record AuthStore(
 
     private Optional<V3Rejection> rejection(
             V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
-        // As in etcd, reject an outdated auth revision only for key requests. Auth changes increase that revision, so
-        // concurrent ones would make each other fail.
+        // As in etcd, reject an outdated auth revision only for key requests. If auth changes were checked too,
+        // concurrent changes would make each other fail, because each one increases the revision.
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }

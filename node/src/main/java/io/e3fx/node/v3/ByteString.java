@@ -41,7 +41,6 @@ public final class ByteString implements Comparable<ByteString> {
         return length == bytes.length ? this : owning(Arrays.copyOf(bytes, length));
     }
 
-    /** Returns the length of the common prefix. */
     public int commonPrefixLength(ByteString other) {
         int mismatch = Arrays.mismatch(bytes, other.bytes);
         return mismatch < 0 ? bytes.length : mismatch;

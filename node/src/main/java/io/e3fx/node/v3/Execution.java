@@ -26,7 +26,8 @@ final class Execution {
     }
 
     /**
-     * Validates {@code op} and the nested operations that would run. If this returns an error, nothing may be executed.
+     * Validates {@code op} and the nested operations that would run. If this returns an error, the caller must not
+     * execute any of them.
      */
     Optional<V3Rejection> rejection(Op<?> op) {
         return switch (op) {

@@ -219,7 +219,12 @@ public record Keyspace(
         return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;
     }
 
-    /** Processes up to {@code changes} compacted changes and frees the versions that they replaced. */
+    /**
+     * Frees compacted history in one bounded step: visits the next compacted changes, and removes the versions that
+     * they replaced.
+     *
+     * @param changes the maximum number of changes to visit
+     */
     Keyspace swept(int changes) {
         Keyspace next = this;
         for (int i = 0; i < changes && next.needsSweep(); i++) {

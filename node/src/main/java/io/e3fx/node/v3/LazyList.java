@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A long result that stores no elements: each iteration computes them from an immutable store. Iterate over it; {@link #get}
- * takes linear time. Immutable.
+ * A list that stores no elements, for long results. Each iteration computes the elements from an immutable store.
+ * Prefer iteration to {@link #get}, which takes linear time. Immutable.
  *
  * @param <E> the type of the elements
  */

@@ -50,8 +50,8 @@ public sealed interface RequiredPermission {
                     V3Request.LeaseExpire _,
                     V3Request.LeaseCheckpoint _,
                     V3Request.SetQuota _ -> new Root();
-            // For alarms, the root role is checked before the proposal, not here. Existing logs contain alarm entries
-            // from other users, and those entries must still replay.
+            // Accept any user for alarms, because existing Raft logs contain alarm entries from non-root users and must
+            // still replay. New alarm requests are checked for the root role before they are proposed.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();
             case V3Request.LeaseRevoke(long id) -> new LeaseKeys(V3Permission.Type.WRITE, id);
         };

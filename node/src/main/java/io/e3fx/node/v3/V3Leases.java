@@ -6,8 +6,9 @@ import org.pcollections.TreePSet;
 /**
  * All leases and their attached keys. Immutable.
  *
- * @param lastSequence a sequence number, incremented by each grant and each restart of all timers
- * @param restartSequence the sequence number of the last restart
+ * @param lastSequence a counter that increases whenever a lease is granted or the expiry timers of all leases are
+ *     restarted
+ * @param restartSequence the counter's value when the timers were last restarted
  */
 public record V3Leases(TreePMap<Long, V3Lease> byId, long lastSequence, long restartSequence) {
     public static final V3Leases NONE = new V3Leases(TreePMap.empty(), 0, 0);

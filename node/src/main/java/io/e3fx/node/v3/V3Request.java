@@ -159,7 +159,7 @@ public sealed interface V3Request<R extends V3Response> {
     /** Disarms a member's alarms of the given kind. Member 0 means all members. */
     record Disarm(long member, Alarm.Kind kind) implements QuotaChange<V3Response.Alarms> {}
 
-    /** Publishes a member's quota; 0 means none. */
+    /** Records a member's storage quota in the replicated state; 0 means that no quota is configured. */
     record SetQuota(long member, long quotaBytes) implements QuotaChange<V3Response.Done> {
         public SetQuota {
             if (quotaBytes < 0) {

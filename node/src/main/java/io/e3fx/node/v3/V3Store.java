@@ -214,7 +214,8 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     }
 
     /**
-     * Returns the key-values to sort. With no sort order and no filter, only the first {@code limit + 1} are needed.
+     * Returns the key-values from which the result is selected. With no sort order and no filter, the first
+     * {@code limit + 1} are enough; the extra one shows whether the limit truncates the result.
      */
     private static List<KeyValue> candidates(V3Request.Range request, List<KeyValue> inRange) {
         if (!request.filter().equals(RevisionFilter.NONE)) {

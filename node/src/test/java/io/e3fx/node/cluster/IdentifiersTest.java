@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The expected IDs are those that etcd 3.4.23 gave to running clusters. */
+/** Tests member and cluster IDs. The expected values were taken from running etcd 3.4.23 clusters. */
 class IdentifiersTest {
 
     @ParameterizedTest

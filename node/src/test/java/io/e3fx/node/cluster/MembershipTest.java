@@ -95,7 +95,7 @@ class MembershipTest {
     }
 
     @Test
-    void rejectsPublicationByUnknownOrRemovedMember() {
+    void unknownOrRemovedMemberCannotPublishClientUrls() {
         var urls = urls("http://localhost:1");
         assertRejected(three.publish(new MemberId(1), "ghost", urls, DATA, 1), Problem.ID_NOT_FOUND);
         assertRejected(done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1), Problem.ID_REMOVED);
@@ -222,7 +222,7 @@ class MembershipTest {
     }
 
     @Test
-    void rejectsMemberThatIsPresentAndRemoved() {
+    void rejectsMemberListedAsBothPresentAndRemoved() {
         assertThatThrownBy(() -> new Membership(three.clusterId(), three.byId(), HashTreePSet.singleton(ETCD1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("member ade526d28b1f92f7 is listed as both removed and present");

@@ -43,7 +43,7 @@ class FlagTypesTest {
     }
 
     @Test
-    void stripsAndDeduplicatesWords() throws Exception {
+    void wordListIsTrimmedAndDeduplicated() throws Exception {
         assertThat(FlagTypes.WORDS.parse("b, a,b")).containsExactly("b", "a");
         assertThat(FlagTypes.WORDS.parse("")).containsExactly("*");
     }

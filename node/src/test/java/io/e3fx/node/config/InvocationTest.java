@@ -353,7 +353,7 @@ class InvocationTest {
     }
 
     @Test
-    void debugAndLogOutputsFlagsOverrideTheirAlternatives() throws Exception {
+    void debugFlagOverridesLogLevelAndLogOutputsOverridesLogOutput() throws Exception {
         assertThat(config("--debug", "--log-level=error").operation().logging().level())
                 .isEqualTo(LogLevel.DEBUG);
         assertThat(config("--log-output=stdout").operation().logging().outputs())

@@ -54,7 +54,7 @@ class AppliedCodecTest {
     }
 
     @Test
-    void rebuildsExpirations() {
+    void restoreRebuildsListOfExpiringV2Keys() {
         State restored = restore(snapshot(small)).state();
 
         assertThat(restored.v2().store().expiringKeys())

@@ -259,7 +259,7 @@ final class PeerLinkTest {
                 accepted.add(socket);
                 socket.getOutputStream().write(socket.getInputStream().readNBytes(8));
             } catch (IOException e) {
-                return; // The test is over.
+                return; // The test has closed the socket.
             }
         });
     }
@@ -276,7 +276,7 @@ final class PeerLinkTest {
                         socket.getOutputStream().write(new byte[] {0, 0, 6, 4, 0, 0, 0, 0, 0});
                     }
                 } catch (IOException e) {
-                    return; // The test is over.
+                    return; // The test has closed the socket.
                 }
             });
             link = network.link(MEMBER);

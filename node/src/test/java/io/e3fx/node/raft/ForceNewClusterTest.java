@@ -28,7 +28,7 @@ class ForceNewClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {20, NO_SNAPSHOTS})
-    void keepsKeysAndRestartWithFlagKeepsMembersAddedSince(long snapshotEntries) throws Exception {
+    void keepsKeysAndIgnoresFlagLeftOnAtRestart(long snapshotEntries) throws Exception {
         try (RaftCluster cluster = running(folder, 3, snapshotEntries)) {
             MemberId survivor = cluster.follower();
             for (int i = 0; i < 50; i++) {
@@ -66,8 +66,8 @@ class ForceNewClusterTest {
     }
 
     /**
-     * The old cluster keeps running beside the forced one. It is in a later term, and its leader is a member that the
-     * survivor has never seen.
+     * One member is restarted with {@code --force-new-cluster} while its old cluster keeps running. The old cluster is
+     * in a later term, and has a leader that the restarted member has never seen.
      */
     @Test
     void oldClusterCannotDisruptNewCluster() throws Exception {
@@ -104,7 +104,7 @@ class ForceNewClusterTest {
     }
 
     @Test
-    void resumesInterruptedForceNewClusterAndMakesLearnerSoleVoter() throws Exception {
+    void restartFinishesInterruptedConversionEvenOnLearner() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId voter = cluster.leader();
             MemberId learner = cluster.addLearner(voter);

@@ -326,7 +326,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void reportsUnknownOutcomeAndContinuesIfSnapshotContainsBatch() throws Exception {
+    void reportsUnknownOutcomeAndContinuesIfInstalledSnapshotIncludesInFlightBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
@@ -338,7 +338,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void keepsWaitingIfSnapshotDoesNotContainBatch() throws Exception {
+    void keepsWaitingIfInstalledSnapshotLacksInFlightBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();

@@ -113,7 +113,7 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void delayedFollowerDoesNotBlockOthers() throws Exception {
+    void delayedFollowerDoesNotBlockWritesThroughLeader() throws Exception {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();

@@ -88,7 +88,7 @@ class LeadershipCheckTest {
         assertUncertain(proof);
     }
 
-    /** The wrong member responds if a voter's peer URL points to another member. */
+    /** Simulates a wrong peer URL: the request for voter C reaches B, whose response must not count twice. */
     @Test
     void ignoresResponseFromWrongMember() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());
@@ -149,7 +149,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void doesNotCountNonVotingLeader() {
+    void leaderDoesNotCountItselfIfItIsNotAVoter() {
         voters = leading(Set.of(B, C, D), Set.of());
         CompletableFuture<Void> proof = confirm();
 

@@ -107,8 +107,10 @@ class LostLogTest {
     }
 
     /**
-     * Simulates a crash after each step of a rollover: Ratis renames the open file (-1), creates the next file (0), and
-     * fills it with zeros. Only then does Ratis write the header.
+     * Simulates a crash at each step of a segment rollover, before Ratis writes the new header. Ratis renames the open
+     * file, creates the next file, and fills that file with zeros.
+     *
+     * @param nextFileBytes the size of the next file at the crash; -1 if it does not exist yet
      */
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1 << 16})

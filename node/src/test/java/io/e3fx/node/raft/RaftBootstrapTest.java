@@ -40,7 +40,10 @@ class RaftBootstrapTest {
         }
     }
 
-    /** The election timeout is longer than the test timeout, so the test fails if a member waits that long. */
+    /**
+     * The election timeout is set longer than the test timeout, so the test fails if a member waits for an election
+     * timeout before it campaigns.
+     */
     @Test
     void simultaneousStartSkipsElectionTimeout() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
@@ -83,7 +86,8 @@ class RaftBootstrapTest {
                             List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(responses.getFirst().seenDataIds()).containsEntry(wiped, data(wiped));
 
-            // Start with a new data directory ID, as if the wiped member had reached no peer during bootstrap.
+            // Restart the wiped member with a new data directory ID. This simulates a bootstrap that succeeded because
+            // it reached no peer.
             cluster.data.put(wiped, new DataId(4711));
             cluster.start(wiped);
             RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());

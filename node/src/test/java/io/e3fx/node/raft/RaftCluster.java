@@ -431,7 +431,8 @@ public final class RaftCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (!failures.isEmpty()) {
-            // Do not stop the members: Ratis may wait forever for a failed log. A real member would have halted.
+            // Do not stop the members after a failure, because Ratis may hang while closing a failed log. In
+            // production, the process would already have exited.
             return;
         }
         stopAll();

@@ -138,8 +138,8 @@ class RaftFaultTest {
     }
 
     /**
-     * The leader steps down when it loses quorum. Only it can win the next election, because it has the longest log. By
-     * default, Ratis would make it wait ten seconds before campaigning.
+     * Tests that a leader that has stepped down after losing quorum campaigns again promptly; by default, Ratis would
+     * make it wait ten seconds. No other member can win the election, because the old leader has the longest log.
      */
     @Test
     void reelectsLeaderQuicklyWhenFollowerReturns() throws Exception {

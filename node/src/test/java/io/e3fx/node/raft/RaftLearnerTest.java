@@ -59,7 +59,8 @@ class RaftLearnerTest {
             MemberId learner = cluster.addLearner(voter);
             assertThat(cluster.change(voter, promotion(learner))).contains(Membership.Problem.NO_LEARNER_IN_SYNC);
             join(cluster, learner, voter);
-            // The state is replaced once at startup, and again by the leader's snapshot.
+            // Check that the learner installed the leader's snapshot. Startup replaces its state once, so any further
+            // replacement comes from a snapshot.
             assertThat(cluster.replacements.get(learner)).isGreaterThan(1);
 
             cluster.stopAll();
@@ -99,8 +100,9 @@ class RaftLearnerTest {
     }
 
     /**
-     * After the leader dies, the two other original voters need the learner's vote for a majority of four. The learner
-     * must vote even though it started as a Ratis listener and does not know of its promotion.
+     * After the leader dies, a quorum is three of the four voters, so the two remaining original voters need the
+     * learner's vote. The learner must vote even though it started as a Ratis listener and does not know of its
+     * promotion.
      */
     @Test
     void promotedLearnerVotesWhenLeaderDiesDuringPromotion() throws Exception {

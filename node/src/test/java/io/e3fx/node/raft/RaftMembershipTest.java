@@ -81,7 +81,7 @@ class RaftMembershipTest {
             cluster.awaitVoters(initialMember, second);
             cluster.set(second, "/after", "1");
             cluster.awaitSameState();
-            // The state is replaced once at startup, and again by the leader's snapshot.
+            // Startup replaces the state once, so a second replacement shows that the leader's snapshot was installed.
             assertThat(cluster.replacements.get(second)).isGreaterThan(1);
         }
     }
@@ -117,7 +117,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void removesEitherOfTwoMembers() throws Exception {
+    void removesLeaderOrFollowerFromTwoMemberCluster() throws Exception {
         for (boolean removesLeader : new boolean[] {false, true}) {
             Path own = folder.resolve("" + removesLeader);
             try (RaftCluster cluster = running(own, 2, NO_SNAPSHOTS)) {
@@ -172,7 +172,7 @@ class RaftMembershipTest {
             cluster.join(joined, initialMember);
             cluster.awaitVoters(initialMember, joined);
             if (leads) {
-                // Ratis rejects a transfer until the new configuration is committed.
+                // Retry the leadership transfer, because Ratis rejects it until the new configuration is committed.
                 RaftCluster.await(
                         "the new member is the leader",
                         () -> cluster.member(joined)
@@ -264,7 +264,9 @@ class RaftMembershipTest {
         }
     }
 
-    /** With one of the three members stopped, the quorum depends on the member whose URL has changed. */
+    /**
+     * The test stops another of the three members, so writes succeed only if the member with the new URL still votes.
+     */
     @Test
     void memberKeepsVotingAfterPeerUrlChange() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
@@ -450,7 +452,10 @@ class RaftMembershipTest {
         return cluster;
     }
 
-    /** Retries, as a real member does, because the first election may outlast the request timeout. */
+    /**
+     * Publishes the member's attributes and data directory ID. Retries as a real member does, because the first
+     * election may outlast the request timeout.
+     */
     private static void publish(RaftCluster cluster, MemberId id) {
         Command<?> publication = new Command.Publish(
                 id, "m", List.of(new MemberUrl("http://c:1")), new DataId(id.value()), 1 << 30, RaftCluster.NOW);

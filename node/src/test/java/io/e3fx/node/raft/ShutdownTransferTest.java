@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The election timeout is longer than the test timeout. So only a transfer can change the leader, and a test fails if
- * anything waits for the election timeout.
+ * Tests the leadership transfer on shutdown. The election timeout is longer than the test timeout, so only a transfer
+ * can change the leader. A test fails if anything waits for the election timeout.
  */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 class ShutdownTransferTest {

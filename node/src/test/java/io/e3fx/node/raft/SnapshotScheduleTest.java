@@ -8,7 +8,7 @@ final class SnapshotScheduleTest {
     private final SnapshotSchedule schedule = new SnapshotSchedule(100_000);
 
     @Test
-    void isDueAfterThousandChangesRegardlessOfEntryCount() {
+    void snapshotIsDueAfter1000ChangesEvenInFewLogEntries() {
         schedule.applied(999, 1_000);
         assertThat(schedule.isDue(999)).isFalse();
         schedule.applied(1, 0);
@@ -23,7 +23,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void waitsUntilLogExceedsSnapshotSize() {
+    void snapshotIsNotDueUntilLogIsLargerThanSnapshot() {
         schedule.applied(99_998, 1_000);
         assertThat(schedule.isDue(1_000)).isFalse();
         schedule.applied(1, 1);
@@ -50,7 +50,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void isDueOnStopAfterHundredChangesUnlessSnapshotIsLarge() {
+    void snapshotIsDueAtShutdownAfter100ChangesUnlessItIsLarge() {
         schedule.applied(99, 1_000);
         assertThat(schedule.isDueOnStop(0)).isFalse();
         schedule.applied(1, 0);

@@ -63,7 +63,7 @@ class ClientStatsTest {
     }
 
     @Test
-    void limitsListedWatchesLeasesAndKeyLength() {
+    void limitsNumberOfListedWatchesAndLeasesAndTruncatesKeys() {
         RecordedCall call = begin("a");
         call.describe("Watch", () -> RecordedKeys.of(ByteBuffer.allocate(5000), ByteBuffer.allocate(0), false));
         for (int id = 0; id < 2000; id++) {

@@ -40,7 +40,7 @@ final class MetricsTest {
     }
 
     @Test
-    void ignoresOutOfRangeStatus() throws IOException {
+    void ignoresRequestWithOutOfRangeHttpStatus() throws IOException {
         metrics.http().completed(Endpoint.OTHER, "GET", 600, 1);
         metrics.http().completed(Endpoint.OTHER, "GET", -1, 1);
         assertThat(text()).doesNotContain("e3fx_http_request_duration_seconds_count{");

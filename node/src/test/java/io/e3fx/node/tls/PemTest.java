@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The error messages match etcd 3.4.23. */
+/** Tests reading PEM files. The expected error messages are those of etcd 3.4.23. */
 class PemTest {
     @TempDir
     private Path folder;

@@ -103,7 +103,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void listIncludesRootAndHidesUnderscoreNames() {
+    void listIncludesRootAndHidesNamesStartingWithUnderscore() {
         for (String name : new String[] {"z", "_h", "a"}) {
             run.with(new V2AuthChange.CreateRole(name, V2Permissions.ABSENT));
         }

@@ -164,7 +164,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void hashIsNeverShown() {
+    void passwordHashIsOmittedFromToString() {
         run.withUser("a");
 
         assertThat(run.auth().toString()

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/** A 4 KB request line can hold a key 2,000 levels deep, so no operation may recurse per level. */
+/**
+ * Checks that no operation recurses once per level of a key. That could overflow the stack, because a 4 KB request line
+ * can hold a key 2,000 levels deep.
+ */
 class DeepKeyTest {
     private static final int DEPTH = 3000;
     private static final long SMALL_STACK_BYTES = 192 * 1024;

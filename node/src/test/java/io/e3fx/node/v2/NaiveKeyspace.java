@@ -70,7 +70,7 @@ final class NaiveKeyspace {
                 .count();
     }
 
-    /** Returns the memory used by the keys, based on the constants of KeyFootprint. */
+    /** Returns the memory used by the keys. The overheads are copied from {@code KeyFootprint}. */
     long bytes() {
         long bytes = 168;
         for (Map.Entry<KeyPath, Entry> each : entries.entrySet()) {

@@ -19,7 +19,7 @@ class V2StoreBytesTest {
     private final long empty = bytes();
 
     @Test
-    void countsNameValueAndOverhead() {
+    void keySizeIncludesNameValueAndOverhead() {
         keys.set("/abc", "12345");
 
         assertThat(bytes() - empty).isEqualTo(NODE + 3 + 5);
@@ -41,7 +41,7 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void countsKeyAndOverheadPerExpiration() {
+    void ttlAddsKeyPathAndOverheadToSize() {
         keys.set("/a/b", "1", in(5));
 
         assertThat(bytes() - empty).isEqualTo(2 * NODE + 3 + DUE + 2 * NAME + 4);

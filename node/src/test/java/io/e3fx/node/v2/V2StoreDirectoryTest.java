@@ -53,7 +53,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsCreateOfDirectoryOverExistingNodeWithError105() {
+    void creatingDirectoryOverExistingNodeFailsWithError105() {
         keys.set("/a/b", "1");
 
         assertThat(keys.rejects(store -> store.create(key("/a"), FOLDER, NEVER, NOW)))
@@ -94,7 +94,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsUpdateOfDirectoryWithValueWithError102() {
+    void givingDirectoryAValueFailsWithError102() {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.update(key("/a"), value("1"), in(50), NOW)))
@@ -176,7 +176,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void nonRemovalReportsNoRemovedDescendants() {
+    void replacingFileWithDirectoryReportsNoRemovedDescendants() {
         keys.set("/a", "1");
 
         KeyChange change = keys.store().set(key("/a"), FOLDER, NEVER, NOW);
@@ -188,7 +188,7 @@ class V2StoreDirectoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectsSetAndDeleteOfDirectoryBelowFileWithError104(Deletion deletion) {
+    void settingOrDeletingDirectoryBelowFileFailsWithError104(Deletion deletion) {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/f/d"), FOLDER, NEVER, NOW)))

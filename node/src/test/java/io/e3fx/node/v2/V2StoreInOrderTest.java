@@ -56,7 +56,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rejectsFileAsDirectoryWithError104() {
+    void creatingInOrderKeyBelowFileFailsWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.createInOrder(key("/f"), value("1"), NEVER, NOW)))

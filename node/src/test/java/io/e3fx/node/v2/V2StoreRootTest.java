@@ -65,7 +65,7 @@ class V2StoreRootTest {
     }
 
     @Test
-    void rejectsCompareAndDeleteOfTheRootWithError102WithoutCause() {
+    void compareAndDeleteOfRootReturnsError102WithEmptyCause() {
         assertThat(keys.rejects(store -> store.compareAndDelete(ROOT, ANY_VALUE, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "", 1));
     }

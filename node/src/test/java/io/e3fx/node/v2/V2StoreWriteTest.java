@@ -83,7 +83,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsSetBelowFileWithError104AndTheFileAsCause() {
+    void setBelowFileFailsWithError104ThatNamesTheFile() {
         keys.set("/a/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/a/f/b/c"), value("2"), NEVER, NOW)))

@@ -18,7 +18,7 @@ class RequestCheckTest {
     private static final int MAX_TXN_OPS = 128;
 
     @Test
-    void rejectsEmptyKeyEverywhere() {
+    void rejectsEmptyKeyInRangePutDeleteAndTxn() {
         Compare compare = new Compare(range("", "b"), Compare.Result.EQUAL, new Compare.Version(0));
 
         assertThat(List.of(
@@ -40,7 +40,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void limitsComparesAndEachTxnBranchSeparately() {
+    void operationLimitAppliesSeparatelyToComparesAndToEachBranch() {
         assertAllowed(txn(List.of(), puts("a", 128), puts("b", 128)));
         assertRejected(txn(List.of(), puts("a", 129), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
         assertRejected(txn(List.of(), List.of(), puts("a", 129)), V3Rejection.TOO_MANY_OPERATIONS);

@@ -27,7 +27,7 @@ final class V3AuthRun {
         return this;
     }
 
-    /** Applies a command that must be rejected without any effect, and returns the error. */
+    /** Applies a command, asserts that it is rejected and changes nothing, and returns the error. */
     V3Rejection rejected(V3AuthChange command) {
         return rejected(command, MEMBER);
     }

@@ -49,7 +49,12 @@ final class ActivityViewModel {
         return problem;
     }
 
-    /** Starts a new measurement of a literal or quoted prefix. An empty prefix means all keys of the connection. */
+    /**
+     * Starts measuring the writes below a prefix.
+     *
+     * @param typed the prefix as the user typed it, optionally quoted; if blank, all keys of the connection are
+     *     measured
+     */
     void start(String typed) {
         Bytes top = page.session().access().start().prefix();
         Bytes prefix = typed.isBlank() ? top : Bytes.parse(typed.strip());

@@ -89,9 +89,9 @@ record AccountSelection(
         NO_SELECTION,
         /** While authentication is enabled, the root user cannot be removed and its roles cannot be changed. */
         ROOT_USER,
-        /** The root role always has all permissions. */
+        /** The root role cannot be changed or removed; it always has all permissions. */
         ROOT_ROLE,
-        /** The signed-in user would be locked out. */
+        /** The action would lock out the signed-in user. */
         CURRENT_USER
     }
 

@@ -12,7 +12,7 @@ import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.icons.Icon;
 import java.util.function.Function;
 
-/** The section that compares one key across members. Confined to the FX thread. */
+/** The UI section that compares the members' copies of one key. Confined to the FX thread. */
 public final class MemberComparisonTool implements Tool {
 
     private static final String ID = "compare";

@@ -21,7 +21,10 @@ import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Each member's copy of one key, refreshed while it is shown. Confined to the FX thread. */
+/**
+ * Shows each member's copy of one key, and refreshes the copies while the comparison is visible. Confined to the FX
+ * thread.
+ */
 final class MemberComparisonViewModel {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);

@@ -119,7 +119,8 @@ final class MemberCardView extends VBox {
                 MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
         Nodes.show(menu, isLocal);
         menu.show(possible, card::rejection);
-        // The buttons never move, so that a second click cannot land on a different button.
+        // Disable unavailable buttons instead of hiding them. Hiding one would shift the rest, and a second click could
+        // land on a different button.
         List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
         enable(start, possible.contains(MemberCommand.START));
         enable(stop, possible.contains(MemberCommand.STOP));

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class MemberCommandRunner {
 
-    /** The duration and the delay of injected faults match the command line's defaults. */
+    /** How long an injected fault lasts. This value and {@code DELAY} match the command line's defaults. */
     private static final Duration FAULT_DURATION = Duration.ofMinutes(1);
 
     private static final Duration DELAY = Duration.ofMillis(200);

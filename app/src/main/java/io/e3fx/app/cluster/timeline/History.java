@@ -40,7 +40,7 @@ final class History {
     /** The longest gap between polls that is drawn as continuous. Timeouts can delay a poll by a few seconds. */
     static final Duration MAX_SILENCE = Duration.ofSeconds(6);
 
-    /** Writes count as continuously available only between acknowledgements that are at most this far apart. */
+    /** The longest gap between two acknowledged write probes that still counts as continuous availability. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
     /**
@@ -83,7 +83,8 @@ final class History {
                 .forEach(this::add);
         now.cards().forEach(card -> recordMember(now, card));
         now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
-        // Starting or stopping a local process republishes the previous poll result, which is not a new measurement.
+        // Record metrics only for a new poll result. The previous result is published again whenever a local process
+        // starts or stops.
         if (previous == null || !previous.cluster().equals(now.cluster())) {
             recordMetrics(now);
             previous = now;
@@ -97,7 +98,7 @@ final class History {
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
     }
 
-    /** Records the current metrics, given by member name. */
+    /** Records the current metrics. {@code windows} is keyed by member name. */
     void record(Instant at, Map<String, MetricsWindow> windows) {
         for (Signal signal : Signal.values()) {
             Metric metric = Metric.valueOf(signal.name());
@@ -178,8 +179,8 @@ final class History {
     }
 
     /**
-     * If a fault was injected just after the write gap began, moves the gap's start to the time of the fault. The fault
-     * hit a probe that was already in flight, so that probe does not show that the outage began earlier.
+     * If a fault was injected just after the write gap began, moves the gap's start to the time of the fault. Such a
+     * gap only appears to start earlier, because the fault hit a probe that was already in flight.
      */
     private WriteGap startingAtFault(WriteGap gap) {
         Instant fault = faultTimes.ceiling(gap.at());
@@ -228,7 +229,8 @@ final class History {
         command.map(IssuedCommand::at).ifPresent(faultTimes::add);
         Optional<Role> before = lane.roles().current();
         Role polled = Role.of(card, command);
-        // A member that has yet to learn the result of an election is not isolated.
+        // Do not mark a member as newly isolated just after an election, because it may not have learned the result
+        // yet.
         Role role = polled == Role.ISOLATED && !before.equals(Optional.of(polled)) && hasNewLeader(now)
                 ? Role.NO_LEADER
                 : polled;

@@ -25,7 +25,7 @@ enum Metric {
     WATCHERS,
     SLOW_WATCHERS;
 
-    /** The charts that are shown together. */
+    /** A group of charts that are shown together. */
     enum Charts {
         STATUS,
         METRICS;

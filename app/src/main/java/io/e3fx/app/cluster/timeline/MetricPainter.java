@@ -16,7 +16,9 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
 
     private static final double MIN_CHART_EM = 5;
 
-    /** A value between two x coordinates. */
+    /**
+     * A horizontal segment of a chart: the metric has this value from the x coordinate {@code left} to {@code right}.
+     */
     private record Step(double left, double right, double value) {}
 
     static double minHeight(List<List<Metric>> charts, double em) {
@@ -79,7 +81,10 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
         }
     }
 
-    /** Merges adjacent spans that share a pixel, and keeps their peak. */
+    /**
+     * Converts the metric's history to steps in pixel coordinates. Values that start at the same pixel are merged into
+     * one step with the highest of them.
+     */
     private List<Step> steps(Metric metric) {
         List<Step> steps = new ArrayList<>();
         for (Span<Double> span : history.metric(metric).since(axis.from())) {

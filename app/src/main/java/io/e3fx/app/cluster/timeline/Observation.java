@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The result of one poll of the members. It has no cards if the member list is unknown. */
+/** The result of one poll of the members. {@code cards} is empty if the member list is unknown. */
 record Observation(
         Instant at,
         ObservedCluster cluster,

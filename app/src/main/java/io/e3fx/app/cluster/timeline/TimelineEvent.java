@@ -29,7 +29,7 @@ sealed interface TimelineEvent {
      * A period in which no write probe was acknowledged. Only a lower and an upper bound of its length are known.
      *
      * @param at when the first unacknowledged probe was sent
-     * @param atLeast the lower bound: how long after {@code at} probes to every member still got no response
+     * @param atLeast the lower bound: the time, counted from {@code at}, during which no member acknowledged a probe
      * @param lastWrite the last acknowledgement before the gap
      * @param until the first acknowledgement after the gap, or the last probe if the end was not observed
      * @param hasEnded whether the end was observed

@@ -15,7 +15,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.util.Subscription;
 
-/** Runs one scan at a time, and keeps the result of the last complete one. Confined to the FX thread. */
+/** Runs one storage usage scan at a time, and keeps the result of the last complete scan. Confined to the FX thread. */
 final class StorageViewModel {
     /** Measures a cluster or a snapshot. Blocks. */
     interface Source {

@@ -11,7 +11,7 @@ public final class SnapshotDrop {
 
     private SnapshotDrop() {}
 
-    /** Passes the file or directory that is dropped to the action. */
+    /** Makes the scene call {@code open} when a file or directory is dropped on it. */
     public static void install(Scene scene, Consumer<Path> open) {
         scene.addEventHandler(DragEvent.DRAG_OVER, drag -> {
             if (isOneFile(drag) && !drag.isAccepted()) {

@@ -47,8 +47,8 @@ final class Schema {
             """);
 
     /**
-     * String fields that JSON shows even when empty. Other empty strings are omitted, because protobuf stores nearly
-     * all of them even if they were never set.
+     * String fields that JSON shows even when empty. Other empty strings are omitted, because Kubernetes also stores
+     * most unset string fields as empty strings.
      */
     private static final Set<String> KEPT_EMPTY_STRINGS = names("""
             PersistentVolumeClaimSpec.storageClassName volumeAttributesClassName runtimeClassName ingressClassName

@@ -24,8 +24,8 @@ record ClipboardKeys(List<TreePath> keys, TreeDrops.Kind kind) {
     }
 
     /**
-     * Returns the directory that a drop on this line targets; empty if that directory is inside a dragged one, or if a
-     * move would change nothing.
+     * Returns the directory into which a drop on this line would put the keys. Returns empty if that directory is being
+     * dragged or is inside a dragged one, or if a move would change nothing.
      */
     Optional<TreePath> target(TreeLine line) {
         TreePath directory = directoryOf(line);

@@ -15,14 +15,14 @@ final class DragExitDetector {
     static final Duration INTERVAL = Duration.ofMillis(40);
 
     /**
-     * The number of polls to wait after an exit event if the pointer has moved. If the drag has in fact ended, this
-     * gives its drag-done event one full interval to arrive.
+     * The number of polls between an exit event and reporting the drag as outside, if the pointer has moved. The exit
+     * event may instead mean that the drag has ended, so {@code DRAG_DONE} gets one full interval to arrive.
      */
     private static final int POLLS_AFTER_MOVE = 2;
 
     /**
-     * The number of polls to wait after an exit event if the pointer has not moved. The wait is longer than the
-     * animation of a cancelled drag.
+     * The number of polls between an exit event and reporting the drag as outside, if the pointer has not moved. The
+     * drag may have been cancelled, so the wait outlasts the cancellation animation.
      */
     private static final int POLLS_AFTER_REST = 20;
 
@@ -38,7 +38,10 @@ final class DragExitDetector {
         pollsLeft = INSIDE;
     }
 
-    /** Records an exit event. The pointer can have entered another window only if it has moved. */
+    /**
+     * Records a {@code DRAG_EXITED} event. If the pointer has not moved, it cannot have entered another window, so the
+     * detector waits longer before it reports the drag as outside.
+     */
     void exited(Point2D pointer) {
         hasMoved = lastOver == null || lastOver.distance(pointer) >= 1;
         pollsLeft = hasMoved ? POLLS_AFTER_MOVE : POLLS_AFTER_REST;

@@ -142,8 +142,8 @@ final class KeyCell extends HBox {
     }
 
     /**
-     * Reserves width for the name of a changed key, so that a narrow row truncates the change label instead. A
-     * directory's change counts are never truncated in favour of its name.
+     * Reserves width for the name of a changed key, so that a narrow row truncates the change label instead of the
+     * name. No width is reserved for a directory's name, because its change counts take priority.
      */
     @Override
     protected void layoutChildren() {
@@ -259,7 +259,10 @@ final class KeyCell extends HBox {
         };
     }
 
-    /** Returns a placeholder's text for use outside its row, without the hint that a click retries. */
+    /**
+     * Returns the text of a placeholder row, such as a loading message, for display outside that row. Omits the row's
+     * hint to click for a retry.
+     */
     static String status(TreeRow row, Texts texts) {
         boolean isStopped = row instanceof TreeRow.Unreadable
                 || row.equals(new TreeRow.Nothing(row.path(), TreeRow.Reason.CANCELLED));

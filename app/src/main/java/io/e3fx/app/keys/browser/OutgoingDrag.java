@@ -29,7 +29,7 @@ final class OutgoingDrag {
         this.drops = drops;
     }
 
-    /** Tracks the drag that is starting in the scene until the drag ends. */
+    /** Tracks a drag until it ends. Call this when the drag starts in the scene. */
     static void follow(Scene scene, TreeDrops drops) {
         OutgoingDrag drag = new OutgoingDrag(scene, drops);
         scene.addEventFilter(DragEvent.ANY, drag.filter);
@@ -49,10 +49,10 @@ final class OutgoingDrag {
             ticking.stop();
             scene.removeEventFilter(DragEvent.ANY, filter);
             if (!isDroppedInside && event.getTransferMode() != null) {
-                drops.writeFiles(); // Dropped outside before poll() saw the pointer leave the window.
+                drops.writeFiles(); // The drop may have happened before poll() saw the drag leave the window.
             }
-            // A missing transfer mode alone does not prove that the files are unused: Windows may report none even
-            // though Explorer took them.
+            // Windows may report no transfer mode even though Explorer took the files. So a drag without a transfer
+            // mode counts as cancelled only if the pointer also rests inside the window.
             drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && exitDetector.restsInside()));
         }
     }

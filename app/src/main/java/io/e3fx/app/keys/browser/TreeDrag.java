@@ -134,8 +134,8 @@ final class TreeDrag {
     }
 
     /**
-     * Delays drag detection until the keys have been read. A drag's content must be known when it starts, but the keys
-     * are read only once the mouse has moved far enough.
+     * Delays the start of a drag until the dragged keys have been read from the cluster. JavaFX needs the content when
+     * the drag starts, but the read begins only when the drag gesture is detected.
      */
     private void delayDragStart(MouseEvent move) {
         if (!move.isDragDetect() || !isPrimary) {

@@ -36,7 +36,10 @@ final class DraftJson {
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
-    /** Parses format 1 or 2. A corrupt draft may also cause an IllegalArgumentException or a DateTimeException. */
+    /**
+     * Parses a draft in format version 1 or 2. For a corrupt draft, throws an IOException, an IllegalArgumentException
+     * or a DateTimeException.
+     */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         if (!isFormat1(json) && json.number("version") != VERSION) {

@@ -102,7 +102,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
                 this::addProperties,
                 () -> properties.getChildren().add(Nodes.paragraph(texts.get("details.nothing"), "remark")));
 
-        // A v3 directory is only a prefix, and has no TTL.
+        // Show the TTL only for keys and v2 directories. A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =
                 node.filter(now -> !now.path().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyRow));
         expiring.ifPresent(ttl::show);

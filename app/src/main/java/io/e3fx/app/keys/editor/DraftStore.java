@@ -23,8 +23,8 @@ import javafx.util.Subscription;
 final class DraftStore {
 
     /**
-     * The delay before writing. It keeps the disk from slowing down typing, and bounds the loss if the process is
-     * killed.
+     * The delay between an edit and writing the draft to disk. It is long enough that disk writes do not slow down
+     * typing, and short enough that little is lost if the process is killed.
      */
     static final Duration WRITE_DELAY = Duration.ofMillis(200);
 

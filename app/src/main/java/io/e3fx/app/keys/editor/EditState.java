@@ -94,8 +94,8 @@ public sealed interface EditState {
         /**
          * The key has not changed since the draft's base was read.
          *
-         * @param directory present if a directory had replaced the key, and the user rebased the draft on that
-         *     directory
+         * @param directory the directory that has replaced the key, if the user resolved that conflict by keeping or
+         *     merging the draft
          */
         record Same(Optional<KeyNode> directory) implements Theirs {
             public Same() {
@@ -115,7 +115,7 @@ public sealed interface EditState {
 
         /** The cause of a removal. */
         enum Removal {
-            /** A read found the key missing, so the cause is unknown. */
+            /** The cause is unknown, because the removal was noticed by a read rather than by a watch event. */
             UNKNOWN,
             DELETED,
             /** The TTL of the key or of a parent directory expired. */
@@ -158,8 +158,9 @@ public sealed interface EditState {
         record Read(KeyNode node) implements Input {}
 
         /**
-         * The key was read after its draft had been restored. The key's revision is not compared with the draft's,
-         * because the cluster may have been rolled back since the draft was started.
+         * The key was read after its draft had been restored. Unlike {@code Read}, this input applies even if the key's
+         * revision is older than the draft's base, because the cluster may have been rolled back since the draft was
+         * started.
          */
         record Reread(KeyNode node) implements Input {}
 

@@ -70,7 +70,7 @@ final class EditTransitions {
         }
         return switch (state) {
             case Loading _, Gone _, Unreadable _, Viewing _ -> new Viewing(node);
-            // A lagging member may return a version older than the draft's base.
+            // Ignore a version that is older than the draft's base. A lagging member may return such a version.
             case Editing editing when node.modRevision() < editing.base().modRevision() -> state;
             case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Comparing comparing -> compared(comparing, node);

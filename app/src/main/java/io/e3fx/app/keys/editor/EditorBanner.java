@@ -28,8 +28,8 @@ final class EditorBanner {
     private static final int MAX_EXCERPT_CHARS = 30;
 
     /**
-     * The maximum number of characters of a value that are scanned to build its excerpt. They fill the excerpt unless
-     * they are mostly whitespace.
+     * The maximum number of characters of a value that are scanned to build its excerpt. This is enough for a full
+     * excerpt, unless the value is mostly whitespace.
      */
     private static final int MAX_SCANNED_CHARS = 300;
 

@@ -49,7 +49,10 @@ final class EditorPages implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(VALUE);
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Subscribes to the model. Create this before the views subscribe, so that it is notified first. */
+    /**
+     * Subscribes to the model. Call this constructor before the views subscribe, so that the model notifies this object
+     * first.
+     */
     EditorPages(EditorViewModel model, Background background) {
         this.model = model;
         this.background = background;

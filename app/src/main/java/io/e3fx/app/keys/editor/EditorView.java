@@ -170,8 +170,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Refreshes the view of a concurrent change, to show who made it. The app may recognize a change as its own only
-     * after the change's watch event has arrived.
+     * Redisplays a concurrent change to update its author. This is needed because the change's watch event can arrive
+     * before the app knows that it made the change itself.
      */
     private void refreshAuthor() {
         if (model.stateProperty().get() instanceof EditState.Editing editing

@@ -57,9 +57,9 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
 
     /**
-     * Keys with an unsaved draft that came from disk or from another page. Saving such a draft also checks the server's
-     * value, because a cluster that was restored from a snapshot can reuse the draft's base revision for a different
-     * value.
+     * The keys whose draft was loaded from disk or taken from another page. Saving such a draft checks the server's
+     * value as well as the mod revision. The revision alone is not enough, because a cluster that was restored from a
+     * snapshot can reuse it for a different value.
      */
     private final Set<TreePath> restoredKeys = new HashSet<>();
 
@@ -101,7 +101,10 @@ public final class EditorViewModel {
         return draftKeys.getReadOnlyProperty();
     }
 
-    /** Blocks editing of the keys for which {@code otherDraftCheck} reports a draft on another page of the cluster. */
+    /**
+     * Sets the predicate that tells whether another page of the same cluster has a draft of a key. This editor does not
+     * let the user edit such a key.
+     */
     void setOtherDraftCheck(Predicate<TreePath> otherDraftCheck) {
         hasDraftInOtherPage = otherDraftCheck;
     }
@@ -230,7 +233,10 @@ public final class EditorViewModel {
         return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
     }
 
-    /** Switches the source of displayed values. Drafts are still compared with, and saved to, the cluster. */
+    /**
+     * Switches the source of the displayed values, for example to a past revision. Drafts are not affected: they are
+     * always checked against the live cluster and saved there.
+     */
     public void readFrom(KeySource keys) {
         retainShown();
         retained.values().removeIf(retainedState -> !isDraft(retainedState));
@@ -256,7 +262,10 @@ public final class EditorViewModel {
         }
     }
 
-    /** Updates the draft. The first edit is rejected if another page has started a draft of the key in the meantime. */
+    /**
+     * Updates the draft with the typed value. The edit is rejected if this editor has no draft of the key yet, but
+     * another page has one.
+     */
     public void type(Bytes draft) {
         boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
@@ -283,7 +292,10 @@ public final class EditorViewModel {
         handleShown(new Input.KeepMine());
     }
 
-    /** Makes the merged value the draft; the next save overwrites {@code theirs}. */
+    /**
+     * Replaces the draft with the result of a merge. The next save overwrites {@code theirs}, the server's version that
+     * was merged in.
+     */
     public void useMerged(Bytes draft, KeyNode theirs) {
         handleShown(new Input.Merged(draft, theirs));
     }
@@ -384,8 +396,8 @@ public final class EditorViewModel {
     }
 
     /**
-     * Whether the event affects the key. A draft is unaffected when a v3 directory of the same name appears or
-     * disappears; such an event has no previous node.
+     * Whether the event affects the key. A key's draft is not affected when a v3 directory with the key's name appears
+     * or disappears. Such events are recognized by having no previous node.
      */
     private boolean concerns(Event event, TreePath key) {
         TreePath changed = event.node().path();

@@ -209,8 +209,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElseGet(() -> texts.get("details.unknownTtl")));
             return;
         }
-        // Show an elapsed lease TTL as unknown: the lease is not polled while this pane is hidden, and may have been
-        // renewed.
+        // If a lease appears to have expired, show its TTL as unknown. The lease may have been renewed unnoticed,
+        // because it is not polled while this pane is hidden.
         Optional<Duration> left = expiration
                 .map(time -> Duration.between(clock.instant(), time))
                 .filter(time -> leaseRow.isEmpty() || !time.isNegative());

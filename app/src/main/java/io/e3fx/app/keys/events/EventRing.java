@@ -38,7 +38,10 @@ final class EventRing {
         this.watch = watch;
     }
 
-    /** Adds an event, or returns false if it is out of scope. A duplicate preserves the time when it was first seen. */
+    /**
+     * Adds an event, or returns false if it is outside the watch's scope. If the event is already buffered, it keeps
+     * the time at which it was first seen.
+     */
     boolean add(ObservedEvent seen) {
         if (!isInScope(watch, seen.event())) {
             return false;

@@ -138,7 +138,10 @@ public final class EventsTool implements Tool {
                 : all;
     }
 
-    /** Lists the events of the watched path and shows the diff of the newest one. */
+    /**
+     * Opens the Events pane on the watched path that covers the given event, and selects the newest event to show its
+     * diff.
+     */
     private void open(Event newest) {
         watched.watchedPath(newest).ifPresent(this::follow);
         openPane.run();

@@ -60,8 +60,8 @@ public final class EventsViewModel {
     private boolean isPastWanted = true;
 
     /**
-     * The number of revisions to search. Initially the capacity of the event list, which is enough to fill the list
-     * when all keys are watched, because each revision has an event.
+     * The number of revisions to search. It starts at the capacity of the event list. Each revision has at least one
+     * event, so that many revisions fill the list when all keys are watched.
      */
     private long maxRevisions = EventRing.MAX_EVENTS;
 

@@ -35,8 +35,8 @@ final class ChangeLog {
     private static final long STEP_REVISIONS = 250;
 
     /**
-     * An automatic history read stops before a revision whose key count differs from the current count by more than
-     * this.
+     * The threshold for detecting a bulk load or a mass delete. An automatic history read does not go back to a
+     * revision whose key count differs from the current count by more than this number.
      */
     private static final int MAX_COUNT_DIFFERENCE = 30_000;
 
@@ -48,7 +48,10 @@ final class ChangeLog {
 
     private static final long MAX_CHEAP_VALUE_BYTES = 32L << 20;
 
-    /** An automatic read is aborted beyond this many changes, which is possible if {@code --max-txn-ops} was raised. */
+    /**
+     * An automatic history read is aborted if it receives more changes than this. That can happen if the server's
+     * {@code --max-txn-ops} is above the default.
+     */
     private static final int MAX_AUTOMATIC_CHANGES = 65_000;
 
     private final PastKeys past;
@@ -135,7 +138,10 @@ final class ChangeLog {
         return store.keysAt(revision).count(top.ranges()).count().keys();
     }
 
-    /** Reads {@code needed} revisions regardless of the cost, up to a limit that doubles with each read. */
+    /**
+     * Reads the last {@code needed} revisions, even if that is expensive. The number is capped at twice the revisions
+     * already read or twice the default history length, whichever is greater.
+     */
     void extend(long needed) {
         long wanted = Math.min(needed, 2 * Math.max(revisions, KeyHistory.DEFAULT_REVISIONS));
         read(wanted, () -> past.log(top, wanted, MAX_CHANGES));

@@ -60,8 +60,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private TreePath path;
 
     /**
-     * Whether to preselect all deletions. This is set if the directory no longer exists, because its keys may have been
-     * deleted over several revisions.
+     * Whether to preselect all deletions. This is true if the searched directory no longer exists. Restoring it may
+     * need every deletion, because its keys may have been deleted over several revisions.
      */
     private boolean selectsAll;
 
@@ -128,7 +128,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         }
         path = wanted.isAtOrBelow(top) ? wanted : top;
         scope.setText(path.toString());
-        // Keep the focus in the path field. In the list, pressing Enter again would restore keys.
+        // Keep the focus in the path field. If the focus moved to the list, a second press of Enter would restore keys.
         scope.requestFocus();
         List.of(parent, everywhere)
                 .forEach(wider ->

@@ -29,7 +29,7 @@ import javafx.scene.layout.HBox;
 /** Lists the versions of a key, compares each with the current value, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
-    /** Longer values are truncated, because they would make the dialog slow. */
+    /** The maximum number of characters shown of a value. Showing more would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
     private final TreePath key;

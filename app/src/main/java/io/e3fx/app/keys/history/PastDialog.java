@@ -105,7 +105,7 @@ abstract class PastDialog<R> extends RequestDialog {
         read();
     }
 
-    /** Shows the result, and calls {@link #showCoverage}. */
+    /** Shows the result of a search. An implementation must call {@link #showCoverage}. */
     abstract void show(R result);
 
     /**

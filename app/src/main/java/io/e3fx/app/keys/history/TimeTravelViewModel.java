@@ -94,7 +94,10 @@ final class TimeTravelViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Opens a revision, or the nearest available one. Zero and negative numbers count from the newest revision. */
+    /**
+     * Opens a revision, or the nearest available one. Zero means the newest revision, and a negative number is an
+     * offset from the newest.
+     */
     void open(long wanted, Runnable opened) {
         open(wanted, Duration.ZERO, opened);
     }
@@ -140,7 +143,7 @@ final class TimeTravelViewModel {
         if (log.hasChangesAfter(revision)) {
             log.extend();
         } else {
-            // Read one percent more than needed, because the cluster keeps adding revisions.
+            // Read back to the requested revision, with a 1% margin because the cluster keeps adding revisions.
             log.extend(Math.ceilDiv((newest - revision + 1) * 101, 100));
         }
         publish("");

@@ -25,8 +25,8 @@ interface ComparisonSide {
     Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope);
 
     /**
-     * Returns the subject for the title of the task that applies the differences. The subject names the source, the
-     * given target directory or both.
+     * Returns the text that identifies this comparison in the title of the task that applies it. The text names the
+     * source, the given target directory or both.
      */
     String subject(String directory);
 

@@ -37,7 +37,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
 
     @Override
     public void onChange(Runnable action) {
-        // There are no input fields.
+        // This side has no input fields, so it never changes.
     }
 
     @Override

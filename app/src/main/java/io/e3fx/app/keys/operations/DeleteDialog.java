@@ -149,8 +149,8 @@ final class DeleteDialog extends RequestDialog {
         return switch (count) {
             case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
-                // A v3 directory that is too large for undo is also too large to delete key by key. It is deleted as a
-                // whole, or not at all if one of its keys has been written since the count.
+                // A v3 directory that is too large for undo is also too large to delete key by key, so it is deleted as
+                // a whole. If any of its keys has been written since they were counted, nothing is deleted.
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
                         texts.get(

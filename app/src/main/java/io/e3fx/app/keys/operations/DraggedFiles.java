@@ -111,8 +111,7 @@ final class DraggedFiles implements AutoCloseable {
     }
 
     /**
-     * Ends the current drag. Files that were written are deleted now if they are unused, and otherwise by
-     * {@link #close}.
+     * Ends the current drag. Its files are deleted now if {@code areUnused} is set, and otherwise by {@link #close}.
      */
     void release(boolean areUnused) {
         if (current.isPresent() && isWritten) {

@@ -111,8 +111,8 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
     }
 
     /**
-     * Whether the pattern matches the node's full path with a match that ends in the last segment. Without that
-     * condition, every key below a matching directory would match too.
+     * Whether the pattern matches the node's full path. Only a match that ends in the last segment counts; otherwise
+     * every key below a matching directory would match too.
      */
     private boolean isInName(KeyNode node) {
         return isInName(node, node.path().bytes().text())

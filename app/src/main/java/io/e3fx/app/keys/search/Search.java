@@ -40,8 +40,9 @@ final class Search implements TreeSink {
     /** The limit on extra requests that skip past a large directory to find its siblings. */
     static final int MAX_SKIPS = 16;
     /**
-     * The search stops skipping directories once the requested ranges contain this many keys in total, because etcd
-     * walks a whole range even if it returns only one page.
+     * Limits the load that path completion puts on etcd. Each skip past a directory is a new range request, and etcd
+     * walks the whole range even if it returns only one page. Completion therefore stops once the requested ranges
+     * total this many keys.
      */
     private static final long MAX_WALKED_KEYS = 500_000;
 
@@ -103,7 +104,10 @@ final class Search implements TreeSink {
                 .toList();
     }
 
-    /** Returns the longest common prefix of the hits, up to the end of the typed segment; empty if unknown. */
+    /**
+     * Returns the text to which the typed path can be completed: the longest common prefix of the hits. Returns empty
+     * if the hits may not include all completions of the path's last segment.
+     */
     Optional<Bytes> completion() {
         if (!hasAllSegments) {
             return Optional.empty();
@@ -266,7 +270,10 @@ final class Search implements TreeSink {
         found.put(listed.key(), listed);
     }
 
-    /** Records a directory. A v3 key of the same name is then listed inside it, as in the tree. Thread-safe. */
+    /**
+     * Records that the path is a directory. If a v3 key has the same name, its hit is listed inside the directory, as
+     * the tree lists it. Thread-safe.
+     */
     synchronized void noteDirectory(TreePath path) {
         if (openDirectory.isEmpty()) {
             return;
@@ -290,7 +297,7 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Applies a change after the search has ended.
+     * Updates the hits of a finished search with a watch event.
      *
      * @param addsHits whether the changed key may become a hit; true only for a cheap query that needs no value
      * @return false if the hits may no longer be what a new search would find
@@ -311,7 +318,8 @@ final class Search implements TreeSink {
         TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (event.isDelete()) {
             found.remove(listed);
-            // A v3 directory disappears with its last key, possibly without an event, so its hit may now be stale.
+            // A v3 directory disappears with its last key, possibly without an event. So report the hits as stale if a
+            // parent directory is a hit but has no hits left below it.
             return openDirectory.isEmpty()
                     || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
         }

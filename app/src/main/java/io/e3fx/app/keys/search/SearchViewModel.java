@@ -32,7 +32,7 @@ final class SearchViewModel implements AutoCloseable {
 
         record Bookmarks() implements State {}
 
-        /** The search needs values, which are read only on request. */
+        /** The search has not started, because it must read values and the user has not explicitly requested it. */
         record Waiting() implements State {}
 
         /** The regular expression is invalid. The message comes from its parser. */
@@ -186,7 +186,10 @@ final class SearchViewModel implements AutoCloseable {
         repeat.run();
     }
 
-    /** Notifies the search that the path is a directory, so that a hit of the same name is listed inside it. */
+    /**
+     * Notifies the search that the path is a directory. If a matching v3 key has the same path, it is then listed
+     * inside that directory, as in the tree.
+     */
     void noteDirectory(TreePath path) {
         search.ifPresent(current -> current.noteDirectory(path));
         update();
@@ -205,8 +208,8 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     /**
-     * Applies watch updates. Also records the index at which the watch first became live, for the filter that matches
-     * keys modified since the page was opened.
+     * Applies watch updates. Also records the revision at which the watch first became live. A search filter uses that
+     * revision to find the keys that were modified since the page was opened.
      */
     void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {

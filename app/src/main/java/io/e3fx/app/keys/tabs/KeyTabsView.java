@@ -147,7 +147,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     }
 
     /**
-     * Shows or hides the overflow menu here, because JavaFX may lose changes that a child makes during its own layout.
+     * Also shows or hides the overflow menu. This is done in the parent's layout, because JavaFX may lose changes that
+     * a child makes during its own layout.
      */
     @Override
     protected void layoutChildren() {

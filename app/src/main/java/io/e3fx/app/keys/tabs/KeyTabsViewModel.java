@@ -50,10 +50,10 @@ public final class KeyTabsViewModel {
     }
 
     /**
-     * Reopens saved tabs. The saved active tab is shown unless the user has already navigated elsewhere.
+     * Reopens saved tabs and shows the one that was active, unless the user has already navigated elsewhere.
      *
-     * @param first the path shown when a cluster is opened; its preview tab is closed when the saved active tab is
-     *     shown
+     * @param first the path that a newly opened cluster shows; its preview tab is closed if a saved tab is shown
+     *     instead
      */
     public void reopen(OpenTabs before, TreePath first) {
         boolean isUntouched =

@@ -36,7 +36,10 @@ public final class ChangeMarks {
         }
     }
 
-    /** The most rows shown per directory for added keys. The directory's change count still includes all of them. */
+    /**
+     * The maximum number of rows for added keys in one directory. The directory's change count still includes every
+     * added key.
+     */
     private static final int MAX_ADDED_ROWS = 500;
 
     private final long revision;

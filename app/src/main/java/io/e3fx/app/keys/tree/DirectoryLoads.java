@@ -33,7 +33,10 @@ public final class DirectoryLoads {
     /** Limits concurrent reads, to spare the cluster for its other clients. */
     static final int MAX_IN_FLIGHT = 4;
 
-    /** A directory with more children is not shown: two million entries take about 400 MB. */
+    /**
+     * The maximum number of children of a directory that the tree shows. A larger directory is not shown, because two
+     * million entries take about 400 MB.
+     */
     public static final int MAX_CHILDREN = 2_000_000;
 
     private static final long PROGRESS_NANOS = 100_000_000;
@@ -208,7 +211,7 @@ public final class DirectoryLoads {
     private final class Collector implements Listing {
         private final TreePath directory;
 
-        /** Unlike the other fields, this map is confined to the FX thread. */
+        /** The changes to replay onto this listing. Unlike the other fields, this map is confined to the FX thread. */
         private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
 
         private int reported;

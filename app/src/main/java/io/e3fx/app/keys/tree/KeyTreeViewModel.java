@@ -145,7 +145,7 @@ public final class KeyTreeViewModel {
         return () -> listeners.remove(listener);
     }
 
-    /** Whether there is a directory of this name, as far as is known. */
+    /** Whether the path is a directory, according to the entries loaded so far. */
     public boolean isDirectory(TreePath path) {
         return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
@@ -289,8 +289,8 @@ public final class KeyTreeViewModel {
     }
 
     /**
-     * Applies a change that the root watch does not report: a write to a hidden key, or a TTL refresh. Events for
-     * earlier changes may still be in flight.
+     * Applies a change that the root watch does not report: a write to a hidden key, or a TTL refresh. This method may
+     * be called before the watch has delivered the events of earlier changes.
      */
     public void acceptSilent(Event event) {
         TreeEntry entry = TreeEntry.of(event.node());

@@ -38,8 +38,8 @@ public final class RowPreviews {
     public record Viewport(Supplier<Stream<TreeEntry>> visible, Runnable refresh) {}
 
     /**
-     * The maximum number of values read in one request. Together with sending one request at a time, this bounds memory
-     * use, because etcd can neither truncate values nor report their sizes.
+     * The maximum number of values read in one request. Only one request runs at a time, so this bounds memory use. A
+     * limit in bytes is not possible, because etcd can neither truncate values nor report their sizes.
      */
     static final int MAX_KEYS_PER_REQUEST = 16;
 
@@ -141,7 +141,10 @@ public final class RowPreviews {
         leases.invalidateAll();
     }
 
-    /** Applies the TTL of a key that was read or written elsewhere to all keys on the same lease. */
+    /**
+     * Shows the given key's TTL on all rows that share its lease. Called when another part of the app has read or
+     * written that key.
+     */
     void noteTtl(KeyNode node) {
         if (node.lease() != 0 && node.expiration().isPresent()) {
             leases.put(node.lease(), node.expiration());

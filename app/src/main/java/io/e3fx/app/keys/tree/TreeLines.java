@@ -37,10 +37,10 @@ public final class TreeLines {
     private record Section(Contents contents, List<Opened> opened, int size, int depth) {}
 
     /**
-     * An expanded subdirectory in a section.
+     * An expanded subdirectory within its parent's {@code Section}.
      *
-     * @param index its index among the children
-     * @param start the index of its first child line within the section
+     * @param index its index among the parent's children
+     * @param start the index of its first child line within the parent's section
      */
     private record Opened(int index, int start, Section section) {
         int end() {

@@ -43,9 +43,11 @@ public final class TreeSelection {
     }
 
     /**
-     * Returns the selected paths that still exist, sorted. A path normally includes the keys below it. A v3 key from
-     * the search results is returned as an {@linkplain TreePath#asOwnKey own key}, which stands for only that key, so that a
-     * command cannot affect keys that the search has not shown.
+     * Returns the selected paths that still exist, sorted.
+     *
+     * <p>A path normally includes the keys below it. But a command on search results must not affect keys that the
+     * search has not shown. So a v3 key from the results is returned as an {@linkplain TreePath#asOwnKey own key}, a
+     * path that stands for only that key.
      */
     List<TreePath> targets() {
         if (found.isEmpty()) {

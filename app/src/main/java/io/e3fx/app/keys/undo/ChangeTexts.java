@@ -40,7 +40,10 @@ public final class ChangeTexts {
         return texts.get("change." + kind);
     }
 
-    /** Describes the undo state of an entry; empty if all its changes are simply applied. */
+    /**
+     * Returns a label that says whether the entry was undone, was partly undone or had its undo rejected; empty if none
+     * of these applies.
+     */
     String state(JournalEntry entry) {
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
         boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED);

@@ -43,7 +43,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         void copyAs(Write request, Program program);
     }
 
-    /** Longer values are truncated, because they would make the pane slow. */
+    /** The maximum displayed length of a value. Longer values are truncated, because they would make the pane slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
     private final ChangeTexts texts;
@@ -87,8 +87,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
-        // An entry can have very many items. Clear the selection so that the list does not search the new items for it,
-        // and wrap the items instead of copying them.
+        // An entry can have very many items, so avoid iterating over them. Clear the selection first, or the list would
+        // search the new items for the selected one. Also wrap the items instead of copying them.
         items.getSelectionModel().clearSelection();
         items.setItems(FXCollections.observableList(
                 entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));

@@ -51,7 +51,7 @@ final class ExperimentsView extends BorderPane {
      * Creates the view.
      *
      * @param start starts the selected experiment, after any confirmation
-     * @param lanes shown below the observations
+     * @param lanes the timeline chart, shown below the observations
      */
     ExperimentsView(
             ExperimentsViewModel model,

@@ -30,10 +30,10 @@ public final class ActivityMeter {
     }
 
     /**
-     * The most written prefixes and keys at the end of a second.
+     * The prefixes and keys with the highest write rates, computed once a second.
      *
-     * @param prefixes the watched prefix, and those below it that end with the separator
-     * @param isRestricted whether keys that the user may not read are missing
+     * @param prefixes the rows for the watched prefix and for the directories below it
+     * @param isRestricted whether the rates omit keys that the user may not read
      */
     public record Rates(List<TopWrites.Row> prefixes, List<TopWrites.Row> keys, boolean isRestricted) {
 
@@ -79,8 +79,8 @@ public final class ActivityMeter {
     /**
      * Ends the current one-second interval and returns the rates.
      *
-     * @param clusterRevision the revision that the watch must reach within {@link #MAX_LAG_SECONDS}; if its changes
-     *     arrive later, {@link #add} reports {@link Stop#BEHIND}
+     * @param clusterRevision the cluster's current revision. If the watch takes more than {@link #MAX_LAG_SECONDS} to
+     *     deliver the changes up to this revision, {@link #add} reports {@link Stop#BEHIND}.
      */
     synchronized Rates endSecond(long clusterRevision) {
         clusterRevisions.add(clusterRevision);

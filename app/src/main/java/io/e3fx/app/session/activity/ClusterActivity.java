@@ -34,8 +34,8 @@ public final class ClusterActivity {
     }
 
     /**
-     * Reports the rates every second, until a limit is exceeded or the member disconnects. The watch is never resumed,
-     * because its backlog would look like a burst of writes.
+     * Reports the write rates every second, until the watch exceeds a limit (see {@code Stop}) or the member
+     * disconnects. The watch is never resumed, because its backlog would look like a burst of writes.
      */
     public Stop run(Bytes prefix, Consumer<Rates> sink) throws EtcdException, InterruptedException {
         Scheduler clock = calls.scheduler();
@@ -47,8 +47,8 @@ public final class ClusterActivity {
             int staleSeconds = 0;
             for (long second = 1; staleSeconds < ActivityMeter.MAX_LAG_SECONDS; second++) {
                 boolean isDone = clock.awaitDone(Duration.ofSeconds(second).minus(clock.since(startNanos)), reader);
-                // Report the last second even if it is incomplete, because it shows which writes exceeded the traffic
-                // limit.
+                // Report the rates even if the reader has stopped partway through this second. If it stopped at the
+                // traffic limit, these rates show which writes caused that.
                 sink.accept(meter.endSecond(cluster.newestIndex()));
                 if (isDone) {
                     return reader.get();

@@ -64,8 +64,9 @@ public final class TopWrites {
     }
 
     /**
-     * Ends the current second and returns the top rows by puts, deletes and bytes, ordered by name. While there are
-     * fewer than {@code MAX_ROWS} rows, an idle row stays listed until its history contains no writes.
+     * Ends the current second and returns the rows of all three rankings (puts, deletes and bytes), ordered by name. If
+     * they total fewer than {@code MAX_ROWS}, previously listed rows fill the remaining places, as long as their
+     * history still contains a write.
      */
     List<Row> endSecond() {
         seconds.add(current);

@@ -1,7 +1,7 @@
 package io.e3fx.app.session.activity;
 
 /**
- * The writes of a period.
+ * The number and size of the writes in a period of time.
  *
  * @param bytes the size of the keys and the new values
  */

@@ -19,8 +19,8 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        // Skip the check for another cluster with the same IDs. No keys are read here, and the session runs that check
-        // later.
+        // Do not check whether a member belongs to another cluster with the same IDs. This class reads no keys, and the
+        // session runs that check later.
         this.locator = new MemberLocator(
                 access.enteredAddresses(),
                 access.scheduler(),

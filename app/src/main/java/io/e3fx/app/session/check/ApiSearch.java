@@ -50,8 +50,9 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
-                // The start directory was not found and may be mistyped. If v2 has other keys, rank it above an empty
-                // API: v2 reports the mistake, whereas v3 would just show an empty prefix.
+                // The start directory was not found, so the user may have mistyped it. If v2 has other keys, rank v2
+                // above an empty API. Opening v2 reports the missing directory, whereas v3 would just show an empty
+                // prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && probe(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
@@ -59,8 +60,8 @@ public final class ApiSearch {
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
-            // Do not treat a lost quorum as an unavailable API: it makes a v3 login or listing fail even though v3 is
-            // enabled.
+            // Without a quorum, a v3 login or listing fails even though v3 is enabled. So do not count that failure as
+            // an unavailable API.
             return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }

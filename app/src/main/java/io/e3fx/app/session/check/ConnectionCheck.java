@@ -207,7 +207,8 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Reads the version over gRPC, for a port that serves nothing else. The version is empty if only root may read it.
+     * Reads the version over gRPC, for a port that serves only gRPC. Returns an empty string if permission is denied,
+     * and an empty Optional on any other failure.
      */
     private Optional<String> grpcVersion() throws InterruptedException {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
@@ -224,7 +225,10 @@ public final class ConnectionCheck {
                 && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
     }
 
-    /** Diagnoses a failed version request. A TLS server reacts to plaintext by disconnecting or with a 400. */
+    /**
+     * Diagnoses a failed version request. Checks first for a TLS server at an http URL, because such a server only
+     * disconnects or responds with 400.
+     */
     private ConnectionFinding versionFinding(EtcdException failure) {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
@@ -256,7 +260,7 @@ public final class ConnectionCheck {
 
     private boolean checkKeys(V2Client client, String version) throws InterruptedException {
         begin();
-        // If no API is detected, diagnose v3, because every etcd since 3.0 should serve it.
+        // If no API is detected, check the one that this etcd version should serve, in order to report why it fails.
         ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
         result = result.with(api);
         return switch (api) {

@@ -46,7 +46,7 @@ public sealed interface ConnectionFinding {
     /** The server requires a client certificate, or rejected the one presented. */
     record ClientCertificate() implements ConnectionFinding {}
 
-    /** TLS failed in another way. */
+    /** TLS failed for a reason that no other finding covers. */
     record NoTls(String details) implements ConnectionFinding {}
 
     /** The server responds, but is not etcd. */

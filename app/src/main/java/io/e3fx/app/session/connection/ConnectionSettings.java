@@ -40,7 +40,8 @@ import javax.net.ssl.SSLContext;
  * @param api selects the v2 or v3 keyspace
  * @param cautions the safeguards that apply to writes
  * @param separator the path separator for v3 keys, one of {@link TreePath#SEPARATORS}
- * @param via carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
+ * @param via the tunnel for all traffic, which stays open while it is {@linkplain #hold held}; absent for a direct
+ *     connection
  * @param metricsUrl the scheme, host and port of a separate metrics listener
  */
 public record ConnectionSettings(
@@ -329,8 +330,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the start directory with a trailing slash, for use in requests: a role for {@code /app/*} may list and
-     * watch {@code /app/}, but not {@code /app}.
+     * Returns the start directory with a trailing slash, for use in requests. The slash is needed because a role for
+     * {@code /app/*} may list and watch {@code /app/}, but not {@code /app}.
      */
     public String startRequestPath() {
         return start().bytes().text() + "/";

@@ -49,8 +49,9 @@ public final class FailureMessages implements Function<EtcdException, String> {
     }
 
     /**
-     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. It may have one because
-     * the client reports a gRPC UNAVAILABLE status as a member being down.
+     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. The details may even
+     * contain an error message from etcd, because the client also treats a member that responds with gRPC status
+     * UNAVAILABLE as unreachable.
      */
     private String unreachable(String details) {
         if (details.contains(FailureText.NO_HTTP2)) {

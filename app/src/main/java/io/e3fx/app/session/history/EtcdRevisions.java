@@ -14,7 +14,7 @@ public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys)
     public Range available(long knownOldest) throws EtcdException, InterruptedException {
         long newest = client.confirm().etcdIndex().orElse(1);
         Range known = new Range(Math.min(knownOldest, newest), newest);
-        // The error for a compacted revision does not name the oldest readable one, so find that by bisection.
+        // Find the oldest readable revision by bisection, because etcd's "compacted" error does not name it.
         return isReadable(known.oldest()) ? known : new Range(known.bisect(this::isReadable), newest);
     }
 

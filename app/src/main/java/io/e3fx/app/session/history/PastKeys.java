@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads key history from the cluster's most recent {@code maxRevisions} revisions. Methods block and are cancelled by
- * interruption. Thread-safe.
+ * Reads the history of keys. Each read searches only the cluster's newest revisions, as many as its
+ * {@code maxRevisions} argument allows. Methods block and are cancelled by interruption. Thread-safe.
  */
 public final class PastKeys {
 
@@ -104,7 +104,7 @@ public final class PastKeys {
             newest.add(event.withNodes(event.node(), Optional.empty()));
         });
         if (newest.changes.isEmpty()) {
-            // The key has not changed in the searched revisions.
+            // The key has not changed in the searched revisions, so report only its current version.
             keys.getAt(key).filter(now -> now.value().isPresent()).ifPresent(now -> newest.add(version(now)));
         }
         return newest.toChanges(coverage);

@@ -24,7 +24,8 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
     ClusterMaintenance.Outcome run(ObservedCluster cluster, long revision, List<Defragmented> done)
             throws EtcdException, InterruptedException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
-        // Defragmentation blocks a member, so the cluster could lose quorum if another voter is already unavailable.
+        // Require all voters to be available. Defragmentation blocks a member, so the cluster could lose quorum if
+        // another voter is already unavailable.
         List<ObservedMember> missing = members.missingVoters();
         if (!missing.isEmpty()) {
             return new ClusterMaintenance.Outcome.Unreachable(missing);

@@ -129,8 +129,8 @@ public final class MemberPollLoop implements Runnable {
                         && !member.route().report().isRunning())) {
             return view;
         }
-        // A member is unreachable, so poll again to learn whether the leader is still connected to it. For an e3fx
-        // leader, that takes two readings of its heartbeat counters.
+        // A member is unreachable, so poll again to learn whether the leader is still connected to it. An e3fx leader
+        // shows a connection only as a change in its heartbeat counters, so they must be read twice.
         access.scheduler().sleep(PeerConnections.MIN_INTERVAL);
         return poll(false);
     }

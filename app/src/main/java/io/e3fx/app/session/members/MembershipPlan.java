@@ -127,8 +127,9 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
     }
 
     /**
-     * Whether the member is healthy. If the app knows no address for the member, it trusts the peers' report that the
-     * member is running. Otherwise it ignores that report, because peers also stay connected to a frozen process.
+     * Whether the member is healthy. If the app knows no address for the member, it relies on the peers' report that
+     * the member is running. If the app knows an address, the member itself must respond, because peers stay connected
+     * even to a frozen process.
      */
     private boolean isHealthy(ObservedMember member) {
         return member.observedState() == ObservedState.UNREACHABLE

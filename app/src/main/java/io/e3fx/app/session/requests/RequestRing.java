@@ -19,7 +19,10 @@ public final class RequestRing {
     /** The maximum number of retained polls; enough for about half a minute with a typical cluster. */
     static final int MAX_POLLS = 300;
 
-    /** The maximum total length of the retained actions' bodies. This much memory is negligible on a desktop. */
+    /**
+     * The maximum total length of the bodies of the retained requests, not counting polls. This much memory is
+     * negligible on a desktop.
+     */
     static final long MAX_BODY_CHARACTERS = 8L << 20;
 
     private final Deque<LoggedRequest> actions = new ArrayDeque<>();

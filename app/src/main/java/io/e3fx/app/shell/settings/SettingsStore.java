@@ -218,7 +218,8 @@ public final class SettingsStore {
     }
 
     /**
-     * Saves the latest settings, so that a delayed task cannot save outdated ones. Returns the error message, if any.
+     * Saves the settings and returns the error message, if any. Reads the settings when it runs rather than when it is
+     * scheduled, so that a delayed save cannot write outdated ones.
      */
     private synchronized Optional<String> write() {
         try {

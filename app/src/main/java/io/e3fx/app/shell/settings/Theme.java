@@ -42,7 +42,10 @@ public final class Theme implements AutoCloseable {
     private static final String LIGHT = sheet("light.css");
     private static final String DARK = sheet("dark.css");
 
-    /** The style sheet for displays without a compositor, which draw a menu's shadow and rounded corners white. */
+    /**
+     * An extra style sheet for displays without a compositor. Such displays would draw a menu's shadow and rounded
+     * corners in white.
+     */
     private static final String OPAQUE = sheet("opaque.css");
 
     private final ObjectProperty<Settings.Appearance> appearance;

@@ -60,7 +60,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private KeyCounts detected = KeyCounts.NONE;
     private boolean isClosed;
 
-    /** Connects, and shows the keyspace of the connection's API. */
+    /** Connects to the cluster, and shows its v2 or v3 keyspace, as the connection settings specify. */
     public ClusterPages(
             ConnectionSettings access,
             MemberActions actions,
@@ -94,7 +94,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         isOnScreen.subscribe(_ -> countIfVisible());
     }
 
-    /** The number of keys in the displayed keyspace, for the tab. */
+    /** Returns the tab's label that shows the number of keys in the displayed keyspace. */
     public Label total() {
         return total;
     }

@@ -284,8 +284,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 guard.observe(event.node());
             } else if (update instanceof WatchUpdate.Reload) {
                 guard.invalidateSample();
-                // Let the guard look for Kubernetes data now, so that the next write need not wait. If this fails, that
-                // write repeats the search.
+                // Let the guard search for Kubernetes data now, so that the next write need not wait for the search. If
+                // the search fails, the next write repeats it.
                 var _ = background.request(
                         () -> {
                             guard.check(List.of(), List.of());

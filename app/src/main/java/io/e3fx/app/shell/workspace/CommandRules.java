@@ -94,7 +94,8 @@ final class CommandRules {
         Map.of(Need.PUT, PUTS, Need.DELETE, DELETES, Need.DRAFT, DRAFTS, Need.READ, READS)
                 .forEach((need, group) ->
                         group.forEach(command -> commands.denyWhen(command, availability.denial(need))));
-        // Never deny this toggle at a past revision, so that the user can always return to the present.
+        // While a past revision is shown, keep this toggle enabled, so that the user can always return to the current
+        // keys.
         commands.denyWhen(
                 AppCommand.BROWSE_REVISION,
                 cluster.sourceProperty()

@@ -36,7 +36,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     /**
      * Creates the commands for a page.
      *
-     * @param access records changes in the journal
+     * @param access the cluster's keys; writes through it are recorded for undo
      */
     KeyCommands(
             Page page,

@@ -23,7 +23,10 @@ import io.e3fx.app.page.Tool;
 import java.util.List;
 import java.util.Optional;
 
-/** The tools of each cluster's page, in the order of their panes, sections and pages. Register a new tool here. */
+/**
+ * The tools that each cluster's page offers. Their panes, sections and pages appear in the order of this list. Register
+ * a new tool here.
+ */
 public final class Tools {
 
     private static final List<Feature<ClusterViewModel>> ALL = List.of(

@@ -108,8 +108,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
-        // Reading a member's local data needs no quorum. So NO_QUORUM here means that the login or the role lookup has
-        // failed.
+        // Report NO_QUORUM as a login problem. Reading a member's local data needs no quorum, so only the login or the
+        // role lookup can fail for that reason.
         memberData = new MemberDataViewModel(
                 cluster,
                 context.background(),
@@ -259,7 +259,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return commands.run(command);
     }
 
-    /** The banner slot, which the window shows in its status line. */
+    /** Returns the area that displays this page's banners. The window places it in the status line. */
     public Banners banners() {
         return panes.banners();
     }
@@ -284,7 +284,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         panes.showSameAs(other.panes);
     }
 
-    /** Focuses the key tree, or the rail if another page is shown. */
+    /** Focuses the key tree if the Keys page is shown, and otherwise the navigation rail. */
     public void focus() {
         if (panes.showsKeys()) {
             treePane.focusTree();

@@ -77,7 +77,8 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     public static Difference between(String before, String after) {
-        // Most values have no trailing line break. If both lack one, that is not a difference.
+        // If neither value ends with a line break, which is the usual case, add one to both. The diff then shows no "no
+        // newline" marker.
         boolean bothLackNewline = !before.endsWith("\n") && !after.endsWith("\n");
         List<String> old = ValueLines.of(bothLackNewline ? terminated(before) : before);
         List<String> now = ValueLines.of(bothLackNewline ? terminated(after) : after);

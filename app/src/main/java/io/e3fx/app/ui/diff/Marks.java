@@ -15,7 +15,10 @@ import java.util.List;
  */
 record Marks(List<Span> before, List<Span> after) {
 
-    /** Longer lines get no word diff, which would be slow to compute and to display. */
+    /**
+     * The maximum length of a line that gets a word diff. A diff of longer lines would be slow to compute and to
+     * display.
+     */
     static final int MAX_CHARACTERS = 2_000;
 
     /** The maximum number of line pairs per hunk that get a word diff. Further pairs are not highlighted. */

@@ -40,7 +40,7 @@ import javafx.scene.layout.VBox;
  */
 public final class MergeView extends BorderPane implements AutoCloseable {
 
-    /** Enough for one changed line on each side, plus the buttons. */
+    /** The height needed to show one changed line of each version, plus the buttons. */
     private static final double MIN_HEIGHT = 140;
 
     private final Texts texts;

@@ -85,8 +85,8 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
     }
 
     /**
-     * Adds runs for the range. Symbols that replace control characters get their own style, to distinguish them from
-     * the same symbols in the text.
+     * Appends a range of the text to {@code runs}. Control characters are shown as symbols in a separate style, so that
+     * they look different from symbols that the text really contains.
      */
     private static void addWithSymbols(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
         int start = from;

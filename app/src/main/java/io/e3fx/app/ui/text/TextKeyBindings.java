@@ -126,7 +126,10 @@ final class TextKeyBindings {
         return true;
     }
 
-    /** Returns the offset of a column. Never returns a wrapped row's end, which belongs to the next row. */
+    /**
+     * Returns the text offset at the given row and column. At the end of a wrapped row, steps back one character,
+     * because the end offset is also the start of the next row.
+     */
     private static int offset(Rows rows, int row, int column) {
         int offset = Columns.offsetAt(rows.text(), rows.start(row), rows.end(row), column);
         return rows.continues(row) && offset == rows.end(row) ? CursorMovement.previous(rows.text(), offset) : offset;

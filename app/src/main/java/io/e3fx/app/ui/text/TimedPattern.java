@@ -30,7 +30,7 @@ public final class TimedPattern {
 
     private final Pattern pattern;
 
-    /** The query in lower case if it is literal ASCII, and otherwise empty. */
+    /** The lower-case query that {@code mayMatch} looks for; empty unless the query is literal ASCII text. */
     private final String literal;
 
     private TimedPattern(Pattern pattern, String literal) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 /** Computes the syntax highlighting of a value. Stateless. */
 final class Colours {
 
-    /** Longer values are not highlighted, because their tokens would take about 100 MB. */
+    /** The length of the longest value that is highlighted. The tokens of a longer value would take about 100 MB. */
     static final int MAX_CHARACTERS = 2_000_000;
 
     private static final List<Token.Kind> KINDS = List.of(Token.Kind.values());
@@ -22,7 +22,6 @@ final class Colours {
 
     private Colours() {}
 
-    /** Returns the spans to highlight. */
     static Spans of(Format format, String value) {
         if (value.length() > MAX_CHARACTERS) {
             return Spans.none();

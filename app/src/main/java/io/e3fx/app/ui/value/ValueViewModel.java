@@ -83,7 +83,7 @@ final class ValueViewModel implements AutoCloseable {
         return colours.getReadOnlyProperty();
     }
 
-    /** Which hidden parts of a Kubernetes object are shown. */
+    /** Which of the normally hidden parts of a Kubernetes object the user has revealed. */
     ReadOnlyObjectProperty<Disclosure> disclosureProperty() {
         return disclosure.getReadOnlyProperty();
     }

@@ -26,7 +26,7 @@ public final class MemberComparisonDriver {
                 reads, () -> cluster, new Background(work::add, new FxMailbox(clock, Runnable::run)));
         model.setShown(true);
         model.compare(key);
-        // Run only the first read, because each read queues another refresh.
+        // Run only the first queued read. Draining the queue would never end, because each read queues another refresh.
         work.remove().run();
         return model.columnsProperty().get().stream()
                 .filter(column -> column.verdict() != KeyComparison.Verdict.UNREADABLE)

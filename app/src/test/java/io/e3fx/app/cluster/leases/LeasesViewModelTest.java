@@ -35,7 +35,7 @@ class LeasesViewModelTest {
             (id, reason) -> ended.add(id + " " + reason.isPresent()));
 
     @Test
-    void revokeThatFailsAfterCloseDoesNotResumeKeepAlive() {
+    void failedRevokeDoesNotResumeKeepAliveOnceViewModelIsClosed() {
         cluster.put(7, start.plusSeconds(60));
         model.keepAlive(7);
         tickAt(0);
@@ -106,7 +106,7 @@ class LeasesViewModelTest {
     }
 
     @Test
-    void reportsOnlyUnexpectedKeepAliveStops() {
+    void reportsStoppedKeepAliveOnlyIfUserDidNotStopIt() {
         cluster.put(7, start.plusSeconds(60));
         cluster.put(8, start.plusSeconds(60));
         model.keepAlive(7);

@@ -42,7 +42,7 @@ class MemberCardViewTest {
     }
 
     @Test
-    void stopAndKillButtonsTakeNeitherPositionNorFocusOfStartButton(FxRobot robot) {
+    void startingMemberDoesNotPutStopOrKillUnderPointerOrFocus(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();

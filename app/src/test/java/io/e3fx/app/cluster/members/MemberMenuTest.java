@@ -27,7 +27,10 @@ class MemberMenuTest {
 
     private MemberMenu menu;
 
-    /** Uses a separate stage the size of the button, because the shared stage keeps its size from earlier tests. */
+    /**
+     * Shows the menu button in a new stage that fits it exactly. The shared stage is unsuitable, because it keeps its
+     * size from earlier tests.
+     */
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();

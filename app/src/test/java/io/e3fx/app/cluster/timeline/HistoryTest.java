@@ -136,7 +136,7 @@ class HistoryTest {
     }
 
     @Test
-    void revisionsOfTwoKeyspacesAreNotCompared() {
+    void switchingKeyspaceDoesNotDistortRevisionRate() {
         poll(0, 2, 10, LEADER);
         poll(1_000, 2, 15, LEADER);
         history.switchKeyspace();

@@ -35,7 +35,7 @@ class ProbeScheduleTest {
     }
 
     @Test
-    void detectsSleepAndBackwardClockJump() {
+    void detectsSystemSleepAndBackwardClockJump() {
         schedule.sent(START);
 
         assertThat(schedule.hasSkipped(START.plus(ProbeSchedule.IDLE))).isFalse();

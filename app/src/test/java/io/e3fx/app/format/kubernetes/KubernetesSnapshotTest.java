@@ -81,7 +81,7 @@ class KubernetesSnapshotTest {
 
         Map<Object, Object> object =
                 new HashMap<>((Map<?, ?>) load(STORED.get((String) key).yaml()));
-        // The API server merges a Secret's stringData into its data.
+        // Merge a Secret's stringData into its data, because the API server's response has only data.
         if (object.remove("stringData") instanceof Map<?, ?> texts) {
             Map<Object, Object> data = new HashMap<>((Map<?, ?>) object.getOrDefault("data", Map.of()));
             texts.forEach((field, text) -> data.put(

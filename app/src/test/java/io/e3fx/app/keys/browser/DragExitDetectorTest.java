@@ -22,7 +22,7 @@ class DragExitDetectorTest {
     }
 
     @Test
-    void delaysExitWhileCancelledDragMayStillBeAnimating() {
+    void waitsForCancelAnimationBeforeReportingThatDragLeftWindow() {
         detector.over(INSIDE);
         detector.exited(INSIDE);
         assertThat(detector.restsInside()).isTrue();

@@ -87,7 +87,7 @@ class LinesPaneTest {
     }
 
     @Test
-    void shiftExtendsAndShortcutAddsToSelection(FxRobot robot) {
+    void shiftExtendsSelectionAndShortcutClickAddsToIt(FxRobot robot) {
         robot.push(KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.DOWN);
         assertThat(selected()).containsExactly("/k000", "/k001", "/k002");
         robot.interact(() -> pressWithShortcut(cellOf("/k004")));

@@ -82,7 +82,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void dragPreparesFilesOfPressedKey(FxRobot robot) {
+    void dragPreparesFilesForKeyUnderMouse(FxRobot robot) {
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));

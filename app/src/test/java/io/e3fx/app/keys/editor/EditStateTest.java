@@ -81,7 +81,7 @@ class EditStateTest {
     }
 
     @Test
-    void revertAfterKeepMineShowsDirectoryIfKeyBecameOne() {
+    void revertAfterKeepMineShowsDirectoryThatReplacedKey() {
         KeyNode directory = directory("/k", 8);
         EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
 

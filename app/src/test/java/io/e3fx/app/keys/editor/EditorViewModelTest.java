@@ -49,7 +49,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void savesRestoredDraftOfKeyWithKeysBelowIt() {
+    void savesRestoredDraftOfKeyThatIsAlsoADirectory() {
         KeyRow base = (KeyRow) keys.put("/k", "old").node();
         keys.put("/k/below", "v");
         editor.restore(List.of(new Draft(base, Bytes.of("new"))));
@@ -164,7 +164,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void warnsBeforeSavingValueThatLostNonUtf8Bytes() {
+    void warnsBeforeSavingV2ValueWithReplacementCharacter() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.select(Optional.of(TreePath.of("/k")));
@@ -193,7 +193,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void warnsBeforeRecreatingKeyThatLostNonUtf8Bytes() {
+    void warnsBeforeRecreatingV2KeyWithReplacementCharacterInValue() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "old");
         editor.select(Optional.of(TreePath.of("/k")));

@@ -85,7 +85,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void mergesAndSavesBothChanges(FxRobot robot) {
+    void mergesDraftWithConcurrentChangeAndSavesResult(FxRobot robot) {
         edit(robot, "1\nb\nc\nd\n2\n", "1 mine\nb\nc\nd\n2 mine\n");
         theyWrite(robot, "1 theirs\nb\nC\nd\n2 theirs\n");
         robot.clickOn("Merge\u2026");
@@ -131,7 +131,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void findInComparisonNavigatesLinesAndKeepsDraft(FxRobot robot) {
+    void searchingTheDiffSelectsMatchingLinesAndKeepsDraft(FxRobot robot) {
         edit(robot, "a\nb\nword\n", "A\nb\nword\nmy word\n");
         robot.clickOn("#compare");
         robot.interact(() -> view.shownFinder().orElseThrow().replace());

@@ -118,7 +118,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void doesNotResendValueThatLostNonUtf8Bytes() {
+    void doesNotRewriteV2ValueWithReplacementCharacter() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());

@@ -47,7 +47,10 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class ValueBenchmark {
 
-    /** Half a second of frames, to cover the highlighting and validation that follow a pause in typing. */
+    /**
+     * The number of frames in half a second. This is long enough to include the highlighting and validation that run
+     * after a pause in typing.
+     */
     private static final int SETTLE_FRAMES = 30;
 
     private static final int SIZE = 1 << 20;

@@ -64,7 +64,7 @@ class EventRingTest {
     }
 
     @Test
-    void fillsRemainingCapacityWithNewestHistory() {
+    void fillsRemainingCapacityWithMostRecentPastEvents() {
         ring.add(seen(set("/app/a", 5000)));
         ring.add(seen(set("/app/a", 4000)));
         ring.addPast(LongStream.rangeClosed(1, 5000)

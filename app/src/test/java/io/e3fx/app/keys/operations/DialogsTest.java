@@ -168,7 +168,7 @@ class DialogsTest {
         assertThat(robot.lookup(texts.get("files.tooMany", 500)).tryQuery()).isPresent();
     }
 
-    /** Opens the dialog for a dropped file, and returns the list that collects the plans that it starts. */
+    /** Opens the dialog for a dropped file. Each plan that the dialog starts is added to the returned list. */
     private List<Plan> drop(FxRobot robot, Path file, TreePath directory) {
         FileImportPlanner files = new FileImportPlanner(List.of(file), OperationLimits.defaults());
         TreePlanner planner = new TreePlanner(keys, OperationLimits.defaults(), kit.clock());

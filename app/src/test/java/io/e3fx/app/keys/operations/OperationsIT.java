@@ -134,7 +134,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void keepsSourcesAndTargetsChangedAfterPlanning(ApiVersion api) {
+    void moveKeepsKeysThatChangedAfterPlanning(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         set("/a/l", "1");

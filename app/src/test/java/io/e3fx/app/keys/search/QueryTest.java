@@ -104,7 +104,7 @@ class QueryTest {
     }
 
     @Test
-    void regexTimeoutReportsKey() {
+    void regexTimeoutErrorNamesTheKeyBeingMatched() {
         Query slow = expression("(a|a)*\\1c", Place.VALUES);
         assertThatThrownBy(() -> slow.hit(key("/slow", "a".repeat(60) + "b")))
                 .isInstanceOf(Query.TooSlowException.class)

@@ -226,7 +226,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void rereadsOnlyTheNamesThatExceedTheCache() throws Exception {
+    void rereadsOnlyNamesThatDoNotFitInCache() throws Exception {
         keys.putMany(600, number -> "/k" + (1_000 + number), "");
         NameCache cache = new NameCache(keys, TreePath.ROOT, '/', 10_000);
         var _ = cache.scan(_ -> {});
@@ -258,8 +258,8 @@ class SearchViewModelTest {
                 .extracting(Hit::key)
                 .containsExactly(TreePath.of("/app").asOwnKey());
 
-        // The result must also be correct if the child arrives before "/app". Change the child to get that order: the
-        // name cache reports changed keys first.
+        // The result must also be correct if the search sees "/app/a" before "/app". Changing "/app/a" produces that
+        // order, because the name cache reports changed keys first.
         watch(keys.put("/app/a", "new"));
         model.repeat();
         deliverHits();

@@ -95,7 +95,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void wheelScrollsStripWithoutSnappingBack(FxRobot robot) throws Exception {
+    void mouseWheelScrollsTabsAndPositionSurvivesLayout(FxRobot robot) throws Exception {
         robot.interact(
                 () -> IntStream.range(0, 20).forEach(number -> model.open(TreePath.of("/directory/key" + number))));
         assertVisible("/directory/key19");

@@ -76,7 +76,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void draftSurvivesItsTabAndReopensPinned() {
+    void reopeningClosedTabRestoresDraftAndPinsTab() {
         keys.select(Optional.of(TreePath.of("/a/one")));
         editor.edit();
         editor.type(Bytes.of("mine"));

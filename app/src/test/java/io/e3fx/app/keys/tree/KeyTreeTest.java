@@ -50,7 +50,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void showsDirectoryIfOneTransactionCreatesKeyAndKeyBelowIt() {
+    void showsDirectoryIfOneTransactionCreatesBothKeyAndItsChild() {
         KeyTree live = loaded.apply(
                         List.of(set(key("/t", "1", 11)), set(directory("/t", 11)), set(key("/t/c", "2", 11))))
                 .tree();

@@ -264,7 +264,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void rereadsSilentlyRefreshedKeyEachTimeItsTtlElapses() {
+    void rereadsKeyAtEachExpirationIfTtlIsRefreshedWithoutEvent() {
         keys.use(ApiVersion.V2);
         keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(TreePath.ROOT);

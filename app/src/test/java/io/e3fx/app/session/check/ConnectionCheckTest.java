@@ -242,8 +242,8 @@ class ConnectionCheckTest {
     }
 
     /**
-     * Simulates a round trip of half a second, without waiting: a read with a shorter timeout fails. Data that is
-     * written after such a read is dropped, because the server's rejection arrives before the data is delivered.
+     * Simulates a network with a round trip of 500 ms, without actually waiting: a read with a shorter timeout fails at
+     * once. Later writes are dropped, as if the server had rejected the connection before they arrived.
      */
     private static final class SlowNetwork implements Environment.Network {
         @Override

@@ -66,7 +66,7 @@ class PastKeysTest {
     }
 
     @Test
-    void includesVersionAtStartOfHistory() throws Exception {
+    void includesVersionThatWasCurrentAtCompactedRevision() throws Exception {
         history.add(Event.put(node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
         assertThat(values(pastKeys(5).versions(TreePath.of("/k"), 100))).containsExactly("2", "1");
     }

@@ -18,7 +18,7 @@ class RecentVersionsTest {
     }
 
     @Test
-    void newKeyAndObservedWritesNeedNoReads() throws InterruptedException {
+    void readsNothingIfEveryVersionWasAlreadyObserved() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1))
                 .withCurrent(past.version("/a", 2))
                 .complete(past);

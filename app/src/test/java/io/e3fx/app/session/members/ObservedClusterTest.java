@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Detecting isolated members, quorum and lag. */
+/** Tests how isolated members, the quorum and lag are detected. */
 class ObservedClusterTest {
 
     @Test

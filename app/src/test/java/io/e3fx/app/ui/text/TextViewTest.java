@@ -126,7 +126,7 @@ class TextViewTest {
     }
 
     @Test
-    void showsSingleContextMenuUntilNextClick(FxRobot robot) {
+    void showsOnlyOneContextMenuAndClosesItOnClick(FxRobot robot) {
         show(robot, "abc");
         robot.rightClickOn(view).moveBy(-50, -50).clickOn(MouseButton.SECONDARY);
         assertThat(menus()).isEqualTo(1);
@@ -213,7 +213,7 @@ class TextViewTest {
     }
 
     @Test
-    void committedTextReplacesComposedText(FxRobot robot) {
+    void inputMethodCommitReplacesComposedText(FxRobot robot) {
         show(robot, "ab");
         robot.push(KeyCode.RIGHT);
         compose(robot, "ni", "");

@@ -39,7 +39,7 @@ class TextSearchTest {
     }
 
     @Test
-    void truncatesMatchesAtTheLimit() {
+    void stopsAtMaximumNumberOfMatches() {
         Result.Found found = (Result.Found) words("a").find("a".repeat(TextSearch.MAX_MATCHES + 1));
         assertThat(found.isTruncated()).isTrue();
         assertThat(found.matches().count()).isEqualTo(TextSearch.MAX_MATCHES);

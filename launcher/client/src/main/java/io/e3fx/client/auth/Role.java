@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A role and its permissions. Immutable.
  *
- * @param name the role {@link #ROOT} allows everything, regardless of its permissions
+ * @param name the role's name. The role named {@link #ROOT} allows everything, regardless of its permissions.
  * @param permissions at most one per set of keys
  */
 public record Role(String name, List<Permission> permissions) {

@@ -58,9 +58,11 @@ public interface ClusterClient extends AutoCloseable {
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Tests, without a quorum, whether a prefix range contains a key; always true for {@link KeyRange#ALL}. The v2 API
-     * instead tests for the directory or key that the prefix names. Calling this with the connection's start directory
-     * is the cheapest way to get a member's indexes. A negative reply may lack the Raft index and term.
+     * Tests, without a quorum, whether a prefix range contains any key; always true for {@link KeyRange#ALL}. The v2
+     * API instead tests whether the directory or key named by the prefix exists.
+     *
+     * <p>The cheapest way to get a member's indexes is to call this method for the directory configured for the
+     * connection. If the result is false, the reply may lack the Raft index and term.
      */
     Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException;
 

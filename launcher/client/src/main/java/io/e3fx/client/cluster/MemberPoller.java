@@ -20,7 +20,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
 
     private static final Duration INTERVAL_WITHOUT_LEADER = Duration.ofMillis(100);
 
-    /** The pause between polls while there is a leader. An election in a local cluster takes about as long. */
+    /** The pause between polls while there is a leader. It is about as long as an election takes in a local cluster. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** A member's own view of its role. A deposed leader may still claim to be the leader. */
@@ -93,7 +93,8 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
         Optional<Endpoint> last = Optional.empty();
         while (true) {
             List<Endpoint> addresses = members.get();
-            // Asking the last leader is usually enough, because a leader steps down when it loses its quorum.
+            // Ask the last known leader first. Its response is usually enough, because a leader steps down when it
+            // loses its quorum.
             Optional<Endpoint> leader =
                     findLeader(last.filter(addresses::contains).stream().toList());
             if (leader.isEmpty()) {

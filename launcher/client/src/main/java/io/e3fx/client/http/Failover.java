@@ -85,7 +85,10 @@ public final class Failover {
         return attempt(request, _ -> false, response -> response);
     }
 
-    /** Finds a member with quorum by a linearizable read, so the reply's indexes are current. */
+    /**
+     * Sends a linearizable read, which only a member with a quorum can serve. The indexes in the reply are therefore
+     * current.
+     */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
         return execute(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, response -> {
             response.text();

@@ -106,8 +106,8 @@ public record Request(Method method, String path, SortedMap<String, String> quer
     }
 
     /**
-     * Creates a request for a directory, preserving a trailing slash: a role for {@code /app/*} may list and watch
-     * {@code /app/}, but not {@code /app}.
+     * Creates a request for a directory. A trailing slash is preserved, because a v2 permission on {@code /app/*}
+     * allows listing and watching {@code /app/}, but not {@code /app}.
      */
     public static Request ofDirectory(Method method, String key) {
         String clean = UrlKeyPath.clean(key);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads past changes to keys, which the cluster retains until compaction. Thread-safe; blocks as {@code ClusterClient}
- * does.
+ * Reads past changes to keys, which the cluster retains until compaction. Thread-safe. Calls block, like those of
+ * {@code ClusterClient}.
  */
 public interface KeyHistory {
 
@@ -43,10 +43,11 @@ public interface KeyHistory {
     }
 
     /**
-     * Reads recent changes, oldest first for each key. Each has the previous value, if there was one, and no TTL.
+     * Reads recent changes, oldest first for each key. A change includes the previous value, if there was one, but no
+     * TTL.
      *
-     * @param key {@link Key#EMPTY} to read the changes of all keys
-     * @param below the range of a prefix that starts with the key, if its changes are wanted too
+     * @param key the key whose changes to read, or {@link Key#EMPTY} for all keys
+     * @param below an optional prefix range whose changes are also read; the prefix must start with {@code key}
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */

@@ -18,9 +18,10 @@ public record Mutation(List<Group> groups) {
     }
 
     /**
-     * Writes of different keys that belong together, such as the put and the delete of a moved key.
+     * A group of related writes, each to a different key, such as the put and the delete that move a key.
      *
-     * @param writes in the order that is safe without transactions: a copy before the delete of its source
+     * @param writes the writes, ordered so that they are safe without a transaction: a copy is written before its
+     *     source is deleted
      */
     public record Group(List<Write> writes) {
 
@@ -45,7 +46,7 @@ public record Mutation(List<Group> groups) {
     /** Receives the progress of a mutation, possibly on several threads. */
     @FunctionalInterface
     public interface Listener {
-        /** Receives the outcomes of one request. */
+        /** Receives the outcomes of the writes that were sent together in one request. */
         void completed(List<Step> steps);
 
         /**

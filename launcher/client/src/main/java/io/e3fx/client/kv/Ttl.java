@@ -29,7 +29,7 @@ public sealed interface Ttl {
     }
 
     /**
-     * Preserves the current TTL. If the API cannot do that, the remaining TTL is sent instead.
+     * Preserves the key's current TTL. If the API cannot preserve a TTL, the write sets the TTL to {@code remaining}.
      *
      * @param remaining the remaining TTL; absent if the key does not expire
      */

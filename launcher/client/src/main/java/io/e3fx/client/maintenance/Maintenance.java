@@ -94,8 +94,8 @@ public interface Maintenance {
     void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException;
 
     /**
-     * Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but allows only root to
-     * defragment.
+     * Fails if auth is enabled and the user lacks the root role. Call this before compacting in order to defragment,
+     * because etcd lets any user compact but allows only root to defragment.
      */
     void requireRoot() throws EtcdException, InterruptedException;
 

@@ -27,7 +27,7 @@ public final class Hosts {
                 || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** Whether the host is a loopback or wildcard address, which refers to a different machine for each client. */
+    /** Whether the host is a loopback or wildcard address. Such an address refers to whichever machine uses it. */
     public static boolean isRelative(String host) {
         return isLoopback(host) || isWildcard(host);
     }

@@ -12,7 +12,10 @@ import java.util.Optional;
  */
 public record MaintenanceMembers(ObservedCluster cluster) {
 
-    /** The voters that are connected to the leader. The leader is last, because maintenance may block a member. */
+    /**
+     * Returns the voters that are connected to the leader, followed by the leader itself. The leader comes last,
+     * because maintenance may block it and thereby stall the whole cluster.
+     */
     public List<ObservedMember> ready() {
         return cluster.voters().stream()
                 .filter(member -> member.observedState().isConnected())
@@ -48,7 +51,10 @@ public record MaintenanceMembers(ObservedCluster cluster) {
                 .toList();
     }
 
-    /** The skipped voters, except those that have never started and so have no database. */
+    /**
+     * Returns the voters that are not ready for maintenance. Omits voters that have never started, because they have no
+     * database.
+     */
     public List<ObservedMember> missingVoters() {
         return skipped().stream()
                 .filter(member -> !member.isLearner() && member.observedState() != ObservedState.UNSTARTED)

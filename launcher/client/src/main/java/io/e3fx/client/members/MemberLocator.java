@@ -35,7 +35,10 @@ public final class MemberLocator {
 
     private static final int MAX_URLS_PER_MEMBER = 8;
 
-    /** A gRPC proxy uses this ID in the member list, but its responses carry the ID of a backend member. */
+    /**
+     * The member ID under which a gRPC proxy lists itself. The proxy's responses carry the ID of a backend member
+     * instead.
+     */
     public static final String PROXY_ID = "0";
 
     /**

@@ -18,9 +18,11 @@ public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, R
 
     /** Which addresses are used for a member. */
     public enum Kind {
-        /** The advertised URLs, or the addresses that they are mapped to. */
+        /** The member is reached at its advertised URLs, or at the addresses that they are mapped to. */
         ADVERTISED,
-        /** Only an address that the user entered and that the member does not advertise. */
+        /**
+         * The member is reached only at an address that the user entered. The member does not advertise that address.
+         */
         ENTERED,
         /** No address is used, because the advertised URLs (loopback, for example) may lead to another server. */
         AMBIGUOUS,

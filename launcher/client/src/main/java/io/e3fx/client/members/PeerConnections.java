@@ -52,8 +52,10 @@ public final class PeerConnections {
     }
 
     /**
-     * Returns the IDs of the witness's connected peers; empty if they are unknown or not needed. May block.
+     * Returns the IDs of the peers that are connected to {@code witness}. Returns empty if they are unknown, or if
+     * every member responds to the app. May block.
      *
+     * @param witness a responding member, whose metrics are read
      * @param silentIds the members that do not respond to the app
      */
     Optional<Set<String>> of(Optional<Witness> witness, Set<String> silentIds) throws InterruptedException {

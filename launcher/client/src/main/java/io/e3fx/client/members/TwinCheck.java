@@ -21,8 +21,8 @@ public interface TwinCheck {
     Verdict check(Endpoint entered, Endpoint advertised) throws InterruptedException;
 
     /**
-     * Creates a check that compares revisions: within one cluster, consecutive linearizable reads never return a lower
-     * revision.
+     * Creates a check that does linearizable reads at the two addresses in turn. Within one cluster, the revision of
+     * such reads never decreases, so a decrease proves that there are two clusters.
      *
      * @param client must not track the cluster's identity, or a twin's higher revision would look like a rollback of
      *     the cluster

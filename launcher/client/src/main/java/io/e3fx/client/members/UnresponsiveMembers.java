@@ -71,8 +71,8 @@ final class UnresponsiveMembers {
     }
 
     /**
-     * Returns the member's state according to its peers. A closed peer connection outweighs being named as leader,
-     * because followers keep naming a dead leader until their election timeout.
+     * Returns the member's state according to its peers. A member without a peer connection counts as disconnected even
+     * if it is named as the leader, because followers keep naming a dead leader until their election timeout.
      */
     private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
         if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {

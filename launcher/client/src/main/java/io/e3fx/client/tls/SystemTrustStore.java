@@ -64,7 +64,7 @@ final class SystemTrustStore {
                     }
                 }
             } catch (IOException | GeneralSecurityException e) {
-                // An unreadable store must not hide the others.
+                // Record the failure and continue, because the other trust stores may still be readable.
                 failures.add(e.getMessage()
                         + (type.startsWith("Windows") ? "; Java needs the module jdk.crypto.mscapi" : ""));
             }

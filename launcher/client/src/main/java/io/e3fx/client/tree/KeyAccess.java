@@ -12,7 +12,7 @@ import java.util.function.IntConsumer;
 
 /** Adds the key tree to the flat model: the listings, walks and watches that take paths and return nodes. */
 public interface KeyAccess extends KeyValues {
-    /** The tree node at a path, if any, as of a revision of the responding member. */
+    /** The result of looking up a path: the tree node, if any, and the revision at which the member read it. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
     /** Like {@link #get}, but returns a tree node with the given path, and also finds a directory that v2 stores. */
@@ -51,8 +51,8 @@ public interface KeyAccess extends KeyValues {
 
     /**
      * Returns the path of a key without sending a request. If this connection has listed or watched a directory with
-     * the key's name, the path denotes that directory's {@linkplain TreePath#asOwnKey own key}, which the tree lists inside
-     * the directory.
+     * the same name, the tree lists the key inside that directory. The result is then the path of the directory's
+     * {@linkplain TreePath#asOwnKey own key}.
      */
     TreePath locate(Key key);
 
@@ -64,8 +64,8 @@ public interface KeyAccess extends KeyValues {
         TreePath path = locate(key).asPlainPath();
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
-                // The web tool e3w marks a directory with a key. The tree shows that key as the directory itself, not
-                // inside it.
+                // Exclude directory markers: keys with which the web tool e3w marks a directory. The tree shows a
+                // marker as the directory itself, not as a key inside it.
                 && !(findInTree(path.asOwnKey()).orElse(null) instanceof DirectoryNode);
         return isOwn ? path.asOwnKey() : path;
     }

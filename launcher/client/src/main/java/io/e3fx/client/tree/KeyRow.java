@@ -28,8 +28,8 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
     }
 
     /**
-     * Creates the row for an entry. The path is never marked as a directory's {@linkplain TreePath#asOwnKey own key} (a key
-     * with the same name as the directory).
+     * Creates the row for an entry. The path is never marked with {@link TreePath#asOwnKey}, even if a directory has
+     * the same name as the key.
      */
     public static KeyRow of(KeyEntry entry, char separator) {
         return new KeyRow(TreePath.of(entry.key().bytes(), separator), entry);

@@ -2,7 +2,9 @@ package io.e3fx.client.tree;
 
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
-    /** A listing that discards the children. A read into it may stop after the first page. */
+    /**
+     * A listing that discards the children. A directory read that is given this listing may stop after the first page.
+     */
     Listing NONE = new Listing() {
         @Override
         public void begin() {}

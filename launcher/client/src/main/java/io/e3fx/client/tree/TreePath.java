@@ -78,7 +78,10 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
         return new Key(bytes);
     }
 
-    /** Returns the write that deletes all keys in this directory, including its own key. */
+    /**
+     * Returns the write that deletes all keys in this directory, and also the key that has the same name as the
+     * directory.
+     */
     public Write.DeletePrefix deleteAll(OptionalLong maxRevision) {
         return new Write.DeletePrefix(key(), prefix(), maxRevision);
     }
@@ -96,12 +99,17 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
         return isRoot() ? bytes : bytes.concat(Bytes.of(String.valueOf(separator)));
     }
 
-    /** Returns the range of the keys below this directory, without its own key. */
+    /**
+     * Returns the range of the keys below this directory. It excludes the key that has the same name as the directory.
+     */
     public KeyRange range() {
         return KeyRange.withPrefix(prefix());
     }
 
-    /** Returns {@link #range}, plus the range of the directory's own key unless this is the root. */
+    /**
+     * Returns {@link #range}, plus a range for the key that has the same name as this directory. The root has no such
+     * key.
+     */
     public List<KeyRange> ranges() {
         return isRoot() ? List.of(range()) : List.of(range(), KeyRange.of(key()));
     }

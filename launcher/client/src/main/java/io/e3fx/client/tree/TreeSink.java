@@ -14,11 +14,11 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
     }
 
     /**
-     * Receives a v2 directory, so that a copy can recreate it. A subdirectory arrives before its contents. A directory
-     * in {@link Walk#paths} arrives after its children.
+     * Receives a v2 directory, so that a copy can recreate it. A directory at which the walk starts
+     * ({@link Walk#paths}) arrives after its children. Any other directory arrives before its contents.
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
-    /** Receives information about the directory at this path that the scanned keys do not show. */
+    /** Receives a fact about a directory that the scanned keys do not show, such as that it is empty. */
     default void omitted(TreePath path, Omission omission) {}
 }

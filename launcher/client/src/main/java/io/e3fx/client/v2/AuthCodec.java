@@ -48,8 +48,8 @@ final class AuthCodec {
     }
 
     /**
-     * Encodes a password change. The empty role list identifies the request as a password change in the request log;
-     * etcd treats the list like null.
+     * Encodes a password change. etcd ignores the empty role list. It is sent so that the app's request log can tell a
+     * password change from the creation of a user.
      */
     static String userWithNewPassword(String name, String password) {
         return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", List.of()));

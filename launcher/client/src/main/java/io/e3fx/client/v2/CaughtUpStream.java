@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A v2 watch that starts at the current index, preceded by the events missed since an earlier index. */
+/** A v2 watch that first delivers the events missed since an earlier index, and then the live events. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
 
-    /** Above this number of missed events, reloading the keys is faster than fetching each event. */
+    /** The maximum number of missed events to fetch. If there are more, reloading the keys is faster. */
     private static final long MAX_EVENTS = 300;
 
     private static final int BAD_REQUEST = 400;

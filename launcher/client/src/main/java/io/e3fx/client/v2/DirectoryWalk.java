@@ -26,8 +26,9 @@ import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
 /**
- * Scans a v2 store depth first, with one directory per page. Subdirectories are visited from last to first, which is the order
- * of exported files; only {@link Walk.Mode#BELOW} visits them from first to last. Used once, by one thread.
+ * Scans a v2 store depth first, with one directory per page. In mode {@link Walk.Mode#BELOW}, subdirectories are
+ * visited from first to last. Otherwise they are visited from last to first, as exported files list them. Used once, by
+ * one thread.
  */
 public final class DirectoryWalk {
     private final KeyAccess keys;

@@ -87,7 +87,10 @@ public final class KeysCodec {
                 node.createRevision());
     }
 
-    /** Parses a node and streams its children. Iterative, because a deep tree could overflow the stack. */
+    /**
+     * Parses a node and passes each of its children to the consumer. Avoids recursion, because a deep tree could
+     * overflow the stack.
+     */
     private static V2Node node(JsonParser parser, Consumer<V2Node> children) throws IOException {
         JsonBody.expect(parser, JsonToken.START_OBJECT);
         Deque<Draft> open = new ArrayDeque<>();

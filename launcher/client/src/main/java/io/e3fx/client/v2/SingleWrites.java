@@ -37,7 +37,7 @@ final class SingleWrites {
     private final Mutation.Listener listener;
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
 
-    /** The directories that still contain something that was to be deleted. */
+    /** The directories that must not be removed, because something inside them could not be deleted. */
     private final Set<TreePath> occupied = ConcurrentHashMap.newKeySet();
 
     SingleWrites(KeyValues keys, BooleanSupplier isStopped, Mutation.Listener listener) {

@@ -271,11 +271,12 @@ public final class V2Client implements ClusterClient {
     }
 
     /**
-     * Waits for the first event since the watch's waitIndex, or for the next event if it has none. Fails with {@link
-     * ErrorCode#EVENT_INDEX_CLEARED} if the index is too old. Fails over only until the response starts.
+     * Waits for the first event at or after the watch's waitIndex. Without a waitIndex, waits for the next event. Fails
+     * with {@link ErrorCode#EVENT_INDEX_CLEARED} if the index is too old. Does not fail over once the response has
+     * started.
      *
      * @param maxWait how long to wait once the response has started
-     * @return a reply with the {@code etcdIndex} at the start of the watch, and no event on timeout
+     * @return the event, which is absent after a timeout, and the {@code etcdIndex} at the start of the watch
      */
     public Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         return new LongPoll(failover).poll(watch, maxWait);
@@ -408,8 +409,8 @@ public final class V2Client implements ClusterClient {
     }
 
     /**
-     * Returns the path to request. The connection's start directory gets a trailing slash, because a role for
-     * {@code /app/*} may read {@code /app/}, but not {@code /app}.
+     * Returns the URL path for a key. The directory configured for this connection gets a trailing slash, because a
+     * role with permission for {@code /app/*} may read {@code /app/}, but not {@code /app}.
      */
     private String requestPath(TreePath key) {
         String prefix = key.prefix().text();

@@ -52,7 +52,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * A client of etcd's v3 API, over gRPC. Where a reply has an etcd index, it holds the revision. A user with restricted
+ * A client of etcd's v3 API, over gRPC. The {@code etcdIndex} of its replies is the v3 revision. A user with restricted
  * permissions sees only the readable keys.
  */
 public final class V3Client implements ClusterClient, KeyHistory {
@@ -73,7 +73,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * Creates a read-only client for a snapshot. It opens no connection, and its only endpoint is {@link #SNAPSHOT}.
      * Close the client before closing the snapshot's file.
      *
-     * @param options without credentials and without a cluster identity
+     * @param options the client options, which must have no credentials and no cluster identity
      */
     public V3Client(SnapshotIndex snapshot, ClientOptions options) {
         this(
@@ -189,7 +189,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .map(MemberListResponse::getMembersList));
     }
 
-    /** Sends the change once, and returns the members after it. */
+    /** Sends a membership change once, and returns the resulting member list. */
     public Reply<List<Member>> change(MemberChange change) throws EtcdException, InterruptedException {
         List<String> urls = change.peerUrls().stream().map(URI::toString).toList();
         long id = change.id().isEmpty() ? 0 : Long.parseUnsignedLong(change.id(), 16);

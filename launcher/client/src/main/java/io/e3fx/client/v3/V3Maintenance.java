@@ -32,7 +32,10 @@ import java.util.regex.Pattern;
 /** A client of the Maintenance service and of KV compaction. Thread-safe. */
 final class V3Maintenance implements Maintenance {
 
-    /** Matches an alarm in a Status response. The Alarm method is avoided because each call writes to the Raft log. */
+    /**
+     * Matches an alarm in a Status response. Alarms are read from there because each call of the Alarm RPC writes to
+     * the Raft log.
+     */
     private static final Pattern ALARM = Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
 
     private final V3Calls calls;

@@ -48,8 +48,8 @@ public interface Targets {
     }
 
     /**
-     * Returns the steps that write the v2 directories, if any. Passes a failure to {@code skip} for each one that
-     * cannot be written.
+     * Returns the steps that write the v2 directories, if any. Each directory that cannot be written is reported to
+     * {@code skip}.
      */
     default List<Step> otherSteps(Puts puts, Consumer<TaskFailure> skip) {
         return List.of();

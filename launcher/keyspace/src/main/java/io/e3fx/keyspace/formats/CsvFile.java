@@ -182,8 +182,9 @@ final class CsvFile {
         }
 
         /**
-         * Whether the cell is quoted, and so names a key even if it is blank. For example, e3fx exports the key that
-         * equals the prefix as {@code ""}. Returns false for an empty cell in a row that quotes all of its cells.
+         * Returns whether the cell is quoted. A quoted cell names a key even if it is blank; for example, an export of
+         * a prefix writes {@code ""} for the key that equals the prefix. The exception is an empty cell in a row that
+         * quotes all of its cells, for which this method returns false.
          */
         boolean isQuotedKey(int column) {
             return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());

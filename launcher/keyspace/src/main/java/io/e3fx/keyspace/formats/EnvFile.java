@@ -17,7 +17,7 @@ final class EnvFile {
 
     private static final Pattern START = Pattern.compile("\\s*(?:export\\s+)?([^\\s=#'\"]+)[ \\t]*=([ \\t]*)");
 
-    /** As in a shell, a comment starts only after whitespace. */
+    /** Matches a trailing comment. As in a shell, {@code #} starts a comment only after whitespace. */
     private static final Pattern COMMENT = Pattern.compile("\\s#.*", Pattern.DOTALL);
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\\\\\"$`])");

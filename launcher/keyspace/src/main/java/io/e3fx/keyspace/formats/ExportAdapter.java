@@ -68,7 +68,10 @@ public final class ExportAdapter {
         return adaptKeepingAllKeys(source, separator, FileFormat.CSV);
     }
 
-    /** Tries nested JSON, then the given format, then etcdctl's JSON. */
+    /**
+     * Adapts the keys to nested JSON or else to {@code fallback}, whichever first needs no key to be skipped or
+     * renamed. If neither fits, uses etcdctl's JSON.
+     */
     public static Export adaptKeepingAllKeys(ExportSource source, char separator, FileFormat fallback) {
         for (FileFormat format : List.of(FileFormat.NESTED_JSON, fallback)) {
             Export export = adapt(source, format, separator);

@@ -28,8 +28,8 @@ import java.util.function.IntConsumer;
 public final class ExportSource implements TreeSink, AutoCloseable {
 
     /**
-     * Added to the rank of a key that has the same name as its directory, so that it sorts after the directory's other
-     * keys.
+     * The sort offset of a key that has the same name as a directory. The offset places that key after the keys in the
+     * directory.
      */
     private static final long OWN_RANK = 1L << Integer.SIZE;
 
@@ -73,7 +73,10 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         return source;
     }
 
-    /** Fills this source, and returns the revision of its keys if the store has revisions. Blocks. */
+    /**
+     * Reads the selected keys into this source, and returns the revision at which they were read; empty if the keyspace
+     * has no revisions. Blocks.
+     */
     public OptionalLong read(KeyAccess keys) throws EtcdException, InterruptedException {
         Scan.Coverage coverage = keys.walk(Walk.atOneRevision(selection), this);
         Bytes prefix = exactPrefix.orElse(Bytes.EMPTY);

@@ -163,7 +163,7 @@ final class JsonFile {
         Bytes value = Bytes.EMPTY;
         boolean hasLease = false;
         while (in.nextValue() != JsonToken.END_OBJECT) {
-            // jq prints null for a field that etcd omits.
+            // Treat null as empty. If the file was filtered with jq, it may have null for fields that etcd omitted.
             String text = in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getString();
             switch (in.currentName()) {
                 case "key" -> key = base64(text, line(in));

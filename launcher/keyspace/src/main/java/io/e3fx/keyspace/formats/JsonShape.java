@@ -7,9 +7,11 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The kind of a JSON document, detected from its whole structure. e3fx's nested and flat exports contain only objects
- * and strings, whereas every other kind has an array, a number or a boolean. The exception is an empty response of the
- * JSON gateway, which is recognized by its complete header instead.
+ * The kind of a JSON document, detected from its whole structure.
+ *
+ * <p>e3fx's nested and flat exports contain only objects and strings, whereas the other kinds also contain an array, a
+ * number or a boolean. An empty response of the JSON gateway has only objects and strings too, so it is recognized by
+ * its header fields.
  */
 enum JsonShape {
     /** A JSON object whose field names are etcd keys. */
@@ -57,7 +59,10 @@ enum JsonShape {
         return paths.contains(":object") ? KEYS : OTHER;
     }
 
-    /** Adds the path and type of the current value and its descendants, such as {@code /kvs:array}. */
+    /**
+     * Adds a {@code PATH:TYPE} string, such as {@code /kvs:array}, to {@code paths} for the current value and for each
+     * of its descendants.
+     */
     private static void collect(JsonParser in, String path, int depth, Set<String> paths) {
         JsonToken token = in.currentToken();
         paths.add(path

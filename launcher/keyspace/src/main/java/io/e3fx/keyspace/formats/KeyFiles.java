@@ -105,8 +105,8 @@ public final class KeyFiles {
     }
 
     private static List<Path> list(Path folder, int maxFiles) throws InvalidFileException {
-        // Fail if the folder has too many files, instead of truncating the list. The later check of the key limit might
-        // miss a truncation, because skipped files and empty folders yield no keys.
+        // Fail if the folder has too many files, instead of truncating the list. Skipped files and empty folders yield
+        // no keys, so a truncated list could pass the later check of the key limit unnoticed.
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();
             if (files.size() > maxFiles) {

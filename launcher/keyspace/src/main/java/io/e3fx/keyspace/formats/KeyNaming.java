@@ -85,7 +85,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        // A key named like the directory itself has no relative name, so a file with relative names always omits it.
+        // A file with relative names always omits the key that has the same name as the directory, because that key has
+        // no relative name.
         return key -> losses.names().containsKey(Loss.PARTIAL)
                 || (contents.naming() == FileContents.Naming.RELATIVE
                         && key.bytes().equals(top.bytes()))

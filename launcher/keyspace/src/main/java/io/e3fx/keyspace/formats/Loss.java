@@ -8,7 +8,7 @@ public enum Loss {
     BYTES,
     /** The key is written to the file under a different name. */
     RENAMED,
-    /** Too many other keys have the same name in the file: the key is omitted. */
+    /** The key is omitted, because too many other keys map to the same name in the exported file. */
     NAME_TAKEN,
     /** The value contains replacement characters for bytes that the API cannot return. */
     LOST_BYTES,
@@ -35,8 +35,8 @@ public enum Loss {
     /** Git or Finder metadata is skipped. */
     METADATA,
     /**
-     * The file contains only part of a range. For this loss, {@link Losses} holds two numbers: its count is the number
-     * of keys in the whole range, and its name list holds the number of keys in the file.
+     * The file is a range response with only some of the range's keys. For this loss, {@link Losses} stores the range's
+     * total key count as the count. In place of key names, it stores the number of keys in the file.
      */
     PARTIAL
 }

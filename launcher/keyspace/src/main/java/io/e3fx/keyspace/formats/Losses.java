@@ -10,8 +10,8 @@ import java.util.Map;
 /**
  * The data lost in an import or export. Immutable.
  *
- * @param names the first {@link #MAX_NAMES} affected keys of each kind that occurs
- * @param counts the number of affected keys of each kind that occurs
+ * @param names for each kind of loss that occurs, the first {@link #MAX_NAMES} affected keys
+ * @param counts for each kind of loss that occurs, the number of affected keys
  */
 public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
 

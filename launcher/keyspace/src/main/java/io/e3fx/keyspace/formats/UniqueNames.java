@@ -33,8 +33,8 @@ final class UniqueNames implements AutoCloseable {
     private final char separator;
 
     /**
-     * The requested names, sorted by stem (the name without trailing underscores). The stem is the sort key, so each
-     * entry's name holds only the underscores.
+     * The requested names. Each is stored in two parts: its stem (the name without trailing underscores) as the sort
+     * key, and its trailing underscores as the entry's name.
      */
     private final Spool claims = new Spool();
 

@@ -21,7 +21,10 @@ public final class UserFiles {
     /** Characters that some operating systems forbid in file names. */
     private static final String ILLEGAL_CHARACTERS = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
 
-    /** The start of a name that Windows treats as a device, with or without an extension. */
+    /**
+     * Matches a reserved Windows device name, such as {@code con}, at the start of a file name. The name is reserved
+     * even with an extension.
+     */
     private static final String DEVICE =
             "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
 
@@ -31,13 +34,13 @@ public final class UserFiles {
     public static String fileName(String original) {
         String name = original.replaceAll(ILLEGAL_CHARACTERS, "_").replaceFirst(DEVICE, "$1_");
         if (isMetadata(name)) {
-            // A folder import would skip a file with this name as metadata.
+            // Append an underscore, because a folder import would otherwise skip the file as metadata.
             return name + "_";
         }
         if (name.isBlank() || name.matches("\\.{1,2}")) {
             return "_";
         }
-        // Windows drops trailing dots and spaces.
+        // Append an underscore, because Windows would drop a trailing dot or space.
         return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
     }
 

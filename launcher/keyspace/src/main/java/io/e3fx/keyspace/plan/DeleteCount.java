@@ -11,6 +11,10 @@ public sealed interface DeleteCount {
     /** A lower bound on the number of keys and subdirectories. */
     record AtLeast(int entries) implements DeleteCount {}
 
-    /** The user may not read part of the range, so etcd rejects the whole delete. */
+    /**
+     * The user lacks permission to read part of the range, so etcd would reject the whole delete.
+     *
+     * @param first the first unreadable range
+     */
     record PartlyUnreadable(Write.DeletePrefix delete, KeyRange first) implements DeleteCount {}
 }

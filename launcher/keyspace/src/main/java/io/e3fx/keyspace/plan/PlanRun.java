@@ -88,8 +88,8 @@ public final class PlanRun implements Job {
                 : Set.of();
         sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(item ->
                         vacated.contains(item.target()) ? item.target().bytes().size() : 0)
-                // Write the keys that expire soonest first. Remaining TTLs are computed only once, so any delay extends
-                // a key's life.
+                // Write the keys that expire soonest first. Remaining TTLs are computed once, at the start, so a key
+                // that is written late also expires late.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
@@ -137,8 +137,8 @@ public final class PlanRun implements Job {
             return switch (plan.kind()) {
                 case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
                 case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
-                // A client may still be renewing the source's lease, so do not subtract the time since the TTL was
-                // read.
+                // Use the TTL as it was read, without subtracting the elapsed time, because a client may still be
+                // renewing the source's lease.
                 case IMPORT, FROM_SNAPSHOT ->
                     plan.liveLeases().contains(source.lease())
                             ? Optional.of(new Ttl.OnLease(source.lease()))

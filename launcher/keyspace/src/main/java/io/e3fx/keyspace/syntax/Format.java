@@ -26,7 +26,10 @@ public enum Format {
     /** Matches a start that is unmistakably JSON, even if the rest is invalid. */
     private static final Pattern JSON_START = Pattern.compile("[\\[\\s]*+\\{\\s*+\"[^\"\\n]*+\"\\s*+:");
 
-    /** Matches sequences that are typical of JSON Lines, templates and JSON with comments, but rare in plain JSON. */
+    /**
+     * Detects text that only resembles JSON: JSON Lines, templates and JSON with comments. The matched sequences are
+     * rare in plain JSON.
+     */
     private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
     /**

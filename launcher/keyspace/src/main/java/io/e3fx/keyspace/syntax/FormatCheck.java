@@ -19,9 +19,9 @@ public sealed interface FormatCheck {
 
     /** The reason why a value was not validated or reformatted. */
     enum Reason {
-        /** More than {@link Formats#MAX_CHARACTERS}. */
+        /** The value is longer than {@link Formats#MAX_CHARACTERS}. */
         TOO_LARGE,
-        /** Deeper than {@link Formats#MAX_DEPTH}. */
+        /** The value is nested more deeply than {@link Formats#MAX_DEPTH}. */
         TOO_DEEP,
         /** The format has no syntax rules. */
         NO_RULES,

@@ -117,7 +117,8 @@ final class LineTokens {
                 first++;
             }
             if (first < end && first - start <= indent) {
-                // This line is not part of the block, so the caller resumes at the end of the previous line.
+                // This line is not part of the block. Rewind to the end of the previous line, where the caller
+                // continues.
                 tokens.rewindTo(start == 0 ? 0 : start - 1);
                 return;
             }

@@ -66,7 +66,7 @@ final class Tokens {
         }
     }
 
-    /** Returns the offset of the next occurrence of {@code part}, or the end of the text. */
+    /** Returns the offset of the next occurrence of {@code part}, or the text's length if there is none. */
     int find(String part) {
         int offset = text.indexOf(part, position);
         return offset < 0 ? text.length() : offset;
@@ -83,7 +83,7 @@ final class Tokens {
         return lineEnd;
     }
 
-    /** Returns the offset of the character in the current line, or the end of the line. */
+    /** Returns the offset of the next {@code c} on the current line, or of the line's end if there is none. */
     int findInLine(char c) {
         int offset = position;
         while (offset < text.length() && text.charAt(offset) != c && text.charAt(offset) != '\n') {
@@ -109,7 +109,10 @@ final class Tokens {
         return Math.min(limit, offset + 1);
     }
 
-    /** Consumes a number or keyword up to {@code limit}; skips anything else. */
+    /**
+     * Advances past the next word or other character, up to {@code limit}. Emits a token only for a number or a
+     * keyword.
+     */
     void takeScalar(int limit) {
         int end = position;
         while (end < limit && isPartOfScalar(text.charAt(end))) {

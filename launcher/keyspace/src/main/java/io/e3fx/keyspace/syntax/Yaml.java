@@ -295,8 +295,8 @@ final class Yaml implements FormatRules {
     }
 
     /**
-     * Removes the extra line break that this parser appends to a block scalar if the input has no final newline. Other
-     * parsers add none. Such a scalar is recognized by ending at a column other than 0.
+     * Removes the extra line break that snakeyaml-engine, unlike other parsers, appends to a block scalar if the input
+     * has no final newline. An affected scalar ends at a column other than 0.
      */
     private static Event normalize(Event event) {
         if (!(event instanceof ScalarEvent scalar)) {

@@ -46,16 +46,17 @@ public final class MutationTask {
     }
 
     /**
-     * Adds the groups as steps and applies them.
+     * Applies the groups of writes, and adds them to the task's total number of steps.
      *
-     * @param onNotApplied receives each write that was not applied, and calls {@link #fail}, {@link #completeStep} or {@link #dropStep}
+     * @param onNotApplied receives each write that was not applied, and must call {@link #fail}, {@link #completeStep}
+     *     or {@link #dropStep}
      */
     public void apply(List<Group> groups, Consumer<Mutation.Step> onNotApplied) {
         apply(groups, Map.of(), onNotApplied);
     }
 
     /**
-     * Adds the groups as steps and applies them.
+     * Applies the groups of writes, and adds them to the task's total number of steps.
      *
      * @param treeKeyCounts the number of keys to report for each deleted directory
      */
@@ -64,7 +65,7 @@ public final class MutationTask {
     }
 
     /**
-     * Adds the groups as steps and applies them.
+     * Applies the groups of writes, and adds them to the task's total number of steps.
      *
      * @param applied receives the applied writes after each request
      */

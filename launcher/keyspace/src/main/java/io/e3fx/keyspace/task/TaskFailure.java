@@ -64,7 +64,7 @@ public sealed interface TaskFailure {
         }
     }
 
-    /** The directory is not empty although nothing is listed in it: hidden keys remain. */
+    /** The directory looks empty in a listing, but still contains hidden keys. */
     record HiddenKeysRemain(Key key) implements TaskFailure {}
 
     /** The key expired before it was processed. */

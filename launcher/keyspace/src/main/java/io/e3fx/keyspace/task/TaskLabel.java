@@ -8,13 +8,13 @@ package io.e3fx.keyspace.task;
 public record TaskLabel(Activity activity, String subject) {
 
     public enum Activity {
-        /** A single request. */
+        /** A single write request. */
         WRITE,
         /** A raw request that the user typed. */
         REQUEST,
         MOVE,
         COPY,
-        /** Selected differences of a comparison are applied, which may delete keys. */
+        /** Applies the differences that the user selected in a comparison. This may delete keys. */
         COMPARE,
         DELETE,
         /** Local files are imported as values. */

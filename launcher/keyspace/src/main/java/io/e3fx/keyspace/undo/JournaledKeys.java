@@ -130,7 +130,10 @@ public final class JournaledKeys extends ForwardingReads {
         return new JournaledKeys(this, keys, Optional.of(new Target(journalHolder.nextNumber(), label)));
     }
 
-    /** Returns a view of these keys for undo and redo, which update an entry instead of adding one. */
+    /**
+     * Returns a view of these keys whose writes add no journal entry. Undo and redo use it, because they update an
+     * existing entry instead.
+     */
     KeyAccess unrecorded(TaskLabel.Activity activity) {
         return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))));
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /**
-     * The number of revisions remembered, which equals the maximum number of keys in a plan. This is enough, because
-     * the editor looks up a revision long before the revision is evicted.
+     * The number of revisions that are remembered; it equals the maximum number of keys in a plan. Older revisions are
+     * not needed, because the editor looks up a change's author soon after the change.
      */
     static final int MAX_ENTRIES = 10_000;
 
@@ -50,7 +50,10 @@ public final class OwnWrites {
         }
     }
 
-    /** Returns the activity of this app that changed the key or an ancestor directory at the given revision, if any. */
+    /**
+     * Returns which of this app's activities changed the key, or a directory above it, at the given revision. Returns
+     * empty if no such write is recorded.
+     */
     public synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
         return Optional.ofNullable(newest.get(modRevision))
                 .filter(written -> DirectoryWrites.covers(written.key(), key))

@@ -113,7 +113,10 @@ public final class UndoRun implements Job {
         return report;
     }
 
-    /** Returns the item indexes of each group. For an undo, the newest change comes first. */
+    /**
+     * Returns the indexes of the entry's pending items, with one list for each atomic group of writes. For an undo, the
+     * newest change comes first.
+     */
     private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
         List<Integer> items = IntStream.range(0, entry.items().size())
                 .filter(item -> isPending(entry.items().get(item), direction))

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The contents of a v2 directory, read before it is deleted because v2 has no past revisions. Immutable.
+ * The contents of a v2 directory, saved so that its deletion can be undone. They must be read before the deletion,
+ * because v2 has no past revisions. Immutable.
  *
- * @param nodes children before their parents, so that undo, which runs backwards, creates a directory first
- * @param rejection why the contents are unknown
+ * @param nodes the contents, children before their parents. Undo runs through them backwards, so it creates each
+ *     directory before its children
+ * @param rejection why the contents could not be read, if the read failed
  */
 public record DirectoryCapture(List<Stored> nodes, Optional<UndoRejection> rejection) {
     public static final DirectoryCapture UNREAD = new DirectoryCapture(List.of(), Optional.of(UndoRejection.UNREAD));

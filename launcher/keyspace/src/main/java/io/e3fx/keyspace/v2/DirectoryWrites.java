@@ -18,7 +18,10 @@ import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 
-/** Builds the writes of v2 directories, and interprets their failures. The builders return empty for a key. */
+/**
+ * Builds writes to v2 directories, and interprets their failures. A method that builds a write returns empty if its
+ * node is a key rather than a directory.
+ */
 public final class DirectoryWrites {
     private DirectoryWrites() {}
 
@@ -74,7 +77,7 @@ public final class DirectoryWrites {
         return V2Names.path(directory).deleteAll();
     }
 
-    /** Whether a write of {@code written}, which may be a directory, can have changed the key. */
+    /** Whether a write to the key or directory {@code written} may have changed {@code key}. */
     public static boolean covers(Key written, Key key) {
         return V2Names.path(key).isAtOrBelow(V2Names.path(written));
     }

@@ -102,7 +102,7 @@ public record V2Targets(
         Set<Key> kept = sourceAncestors(puts.skipped(), skipped.stream());
         Predicate<PlanItem<DirectoryNode>> hasNoSkippedContents =
                 item -> !kept.contains(item.source().key());
-        // Report a skipped directory only if none of its contents are reported.
+        // Report a skipped directory only if nothing inside it is already reported as skipped.
         skipped.stream()
                 .filter(hasNoSkippedContents)
                 .forEach(item -> item.blocker()

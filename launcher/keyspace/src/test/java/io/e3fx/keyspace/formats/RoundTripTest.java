@@ -169,8 +169,8 @@ class RoundTripTest {
             if (random.nextInt(8) == 0) {
                 byte[] binary = new byte[1 + random.nextInt(6)];
                 random.nextBytes(binary);
-                // Bytes from 0xf8 up are invalid UTF-8. Some also make the base64 text start with "+", like a
-                // spreadsheet formula.
+                // Make the value invalid UTF-8 with a byte of 0xf8 or more. Some of these bytes also make the base64
+                // text start with "+", which tests values that look like spreadsheet formulas.
                 binary[0] = (byte) (0xf8 + random.nextInt(8));
                 value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
             }
@@ -211,7 +211,8 @@ class RoundTripTest {
             List<FileEntry> entries = entries(seed);
             Export export = Exports.of(entries, FileFormat.FOLDER, separator(seed));
             FileContents fitted = Exports.contents(export);
-            // No file may escape the folder. For example, an empty first segment would make its path absolute.
+            // Check that no file name can escape the folder. For example, a name with an empty first segment would be
+            // an absolute path.
             assertThat(fitted.entries())
                     .as("seed %d", seed)
                     .allSatisfy(entry -> assertThat(entry.name()

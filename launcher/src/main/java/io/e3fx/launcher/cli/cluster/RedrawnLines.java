@@ -8,7 +8,7 @@ final class RedrawnLines {
 
     private static final String CLEAR_TO_END = "\033[K";
 
-    // Makes the terminal truncate long lines, because a wrapped line would break the line count.
+    // Makes the terminal truncate long lines. A redraw moves the cursor up by one row per line, so no line may wrap.
     private static final String NO_WRAP = "\033[?7l";
     private static final String WRAP = "\033[?7h";
 

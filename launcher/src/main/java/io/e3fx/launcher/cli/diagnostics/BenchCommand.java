@@ -160,7 +160,7 @@ public final class BenchCommand implements Callable<Integer> {
                 measure(clusters, plan, wanted);
                 return ExitCode.OK;
             } catch (InterruptedException | ClosedByInterruptException _) {
-                return ExitCode.FAILED; // This value is ignored, because the signal determines the exit status.
+                return ExitCode.FAILED; // Unused: the signal that interrupted the run sets the exit status.
             } finally {
                 var _ = Thread.interrupted();
                 for (MeasuredCluster cluster : clusters) {

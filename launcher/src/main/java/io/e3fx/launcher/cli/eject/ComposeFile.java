@@ -23,7 +23,7 @@ final class ComposeFile {
                 ejection.heading("For 'docker compose -f FILE up', on Linux: it uses the host's network."));
         lines.add("name: " + Quoting.yaml(project(ejection.name())));
         lines.add("services:");
-        // The AOT cache works only with the JVM that created it, not with the container's.
+        // Omit the AOT cache. It works only with the JVM that created it, and the container has a different JVM.
         NodeRuntime runtime = ejection.runtime().withoutCache();
         for (MemberLayout member : ejection.members()) {
             List<String> command =

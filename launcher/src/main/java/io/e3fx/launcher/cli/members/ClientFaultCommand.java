@@ -46,7 +46,10 @@ import picocli.CommandLine.TypeConversionException;
             "  e3fx fault expire-leases --yes"
         })
 public final class ClientFaultCommand extends FaultCommands.Timed {
-    /** Keeps the URL-encoded command below the maximum line length of {@code OwnerPort}. */
+    /**
+     * The maximum length of {@code --prefix}. It keeps the URL-encoded command within the line length that
+     * {@code OwnerPort} accepts.
+     */
     private static final int MAX_PREFIX_BYTES = 256;
 
     @Parameters(index = "0", paramLabel = "KIND", converter = KindName.class, description = "One of the faults below.")
@@ -102,7 +105,8 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
         if (!lease.map(ClientFault::isLeaseId).orElse(true)) {
             throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal lease ID");
         }
-        // An empty prefix, as from an unset shell variable, would affect all keys and leases.
+        // Reject an empty --prefix, which may come from an unset shell variable. It would apply the fault to all keys
+        // and leases.
         if (prefix.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--prefix")) {
             throw new ParameterException(spec.commandLine(), "--prefix must not be empty");
         }

@@ -54,7 +54,8 @@ public final class ProcessTableFile {
     }
 
     /**
-     * Stops updating the file, so that the later exit of a detached member does not overwrite the next owner's data.
+     * Stops updating the file. Otherwise this process would record the later exit of a detached member, and overwrite
+     * what the cluster's next owner has written.
      */
     public synchronized void close() {
         isClosed = true;

@@ -29,8 +29,9 @@ public record OwnerLink(int port, String secret) {
     private static final Duration RESPONSE_DEADLINE = Duration.ofMinutes(3);
 
     /**
-     * Finds the cluster's owner, if any. The port is probed, because a killed owner leaves its file behind and another
-     * program may now use the port. A live owner that is too busy to respond still counts.
+     * Finds the cluster's owner, if any. The port is probed, because a killed owner leaves its port file behind and
+     * another program may now use the port. If the probe times out, the owner is returned as long as its process
+     * exists.
      */
     public static Optional<OwnerLink> find(ClusterFiles files) {
         return read(files).filter(link -> link.isAlive(files));

@@ -74,7 +74,8 @@ public final class OwnerPort implements AutoCloseable {
             Files.deleteIfExists(files.commandPortFile());
             socket.close();
             if (listener.getState() != Thread.State.NEW) {
-                // The port is released only when the listening thread returns from accept().
+                // Wait for the listening thread to exit, because the port is not released until that thread returns
+                // from accept().
                 var _ = listener.join(DRAIN_TIMEOUT);
             }
             if (permits.tryAcquire(MAX_CONCURRENT_COMMANDS, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -31,7 +31,7 @@ public final class PortReservation implements AutoCloseable {
     }
 
     /**
-     * Reserves a block until {@link #close}.
+     * Reserves a block of ports until {@link #close} is called.
      *
      * @throws ClusterException if no block is free
      */
@@ -39,7 +39,7 @@ public final class PortReservation implements AutoCloseable {
         return acquire(ThreadLocalRandom.current().nextInt(BLOCKS));
     }
 
-    /** Reserves a block, starting the search at the given one. */
+    /** Reserves the first free block of ports, searching from the block with index {@code firstBlock}. */
     static PortReservation acquire(int firstBlock) throws ClusterException {
         for (int i = 0; i < BLOCKS; i++) {
             try {

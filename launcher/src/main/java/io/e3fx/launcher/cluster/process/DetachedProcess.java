@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 
 /** Shields a child process from the signals of this process's terminal, and stops the child on request. */
 public final class DetachedProcess {
-    /** Replaces setsid on systems such as macOS. Signals that the shell ignores stay ignored in the JVM it execs. */
+    /**
+     * A command prefix that ignores terminal signals, for systems without setsid, such as macOS. Signals that the shell
+     * ignores stay ignored in the JVM that it execs.
+     */
     static final List<String> IGNORING_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "e3fx");
 

@@ -38,7 +38,7 @@ public sealed interface ProcessState {
      */
     record Running(long pid) implements Up {}
 
-    /** The app has requested a stop or a kill, which has not completed. */
+    /** The app has asked to stop or kill the process, but that request has not completed yet. */
     record Stopping(long pid) implements Up {}
 
     /** The process is suspended (SIGSTOP). */

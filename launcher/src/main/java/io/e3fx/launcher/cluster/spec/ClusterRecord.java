@@ -66,8 +66,8 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         }
 
         /**
-         * Returns a copy with new ports. A client port that had to be replaced because it was busy remains the
-         * preferred port.
+         * Returns a copy with new ports. The preferred client port does not change if it was replaced only because it
+         * was in use.
          */
         public Entry withPorts(MemberPorts next, OptionalInt busy) {
             int own = isPortShifted() ? preferredClientPort : busy.orElse(next.clientPort());

@@ -22,7 +22,7 @@ public record ClusterSettings(
         Security security,
         List<String> memberFlags) {
 
-    /** The node's defaults. */
+    /** Settings that override none of the server's defaults. */
     public static final ClusterSettings NONE =
             new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of());
 
@@ -32,7 +32,7 @@ public record ClusterSettings(
         memberFlags = List.copyOf(memberFlags);
     }
 
-    /** Returns a copy with a random token, for a new cluster. */
+    /** Returns a copy with a random {@code --initial-cluster-token}, for a new cluster. */
     public ClusterSettings withNewToken() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);

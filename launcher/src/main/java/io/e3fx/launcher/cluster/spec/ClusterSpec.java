@@ -155,12 +155,13 @@ public record ClusterSpec(
         return ClusterRecord.bootstrap(wantedPorts(names, base), base);
     }
 
-    /** Returns whether the cluster has the requested base port, or none was requested. */
+    /** Returns true if no base port was requested, or if the cluster has the requested one. */
     public boolean matchesBasePort(ClusterRecord cluster) {
         if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
             return true;
         }
-        // Earlier versions did not store the base port, so compare the peer ports that it would produce.
+        // Earlier versions did not store the base port. For their clusters, check whether the requested base port would
+        // produce the actual peer ports.
         return cluster.basePort().isEmpty()
                 && basePort.getAsInt() <= maxBasePort(cluster.members().size())
                 && peerPorts(portSequence(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
@@ -238,10 +239,11 @@ public record ClusterSpec(
     }
 
     /**
-     * Infers the client port that a member originally requested, which older versions did not store.
+     * Infers the client port that a member originally requested, because older versions did not store it.
      *
-     * <p>A busy port is shifted in steps of ten. So the result is {@code peerPort - 1} if that is a default client port
-     * and differs from the actual client port by a multiple of ten. Otherwise the result is the actual client port.
+     * <p>A member requests the port just below its peer port. If that port is busy, the launcher shifts it in steps of
+     * ten. So this method returns {@code peerPort - 1} if that is a default client port and such a shift explains the
+     * actual client port. Otherwise it returns the actual client port.
      */
     public static int preferredClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;

@@ -179,7 +179,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void duplicatePortMarksOnlyThatClusterCorrupt() throws Exception {
+    void clusterWithDuplicatePortIsListedAsCorruptWithoutAffectingOthers() throws Exception {
         String members = "{\"format\":1,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
                 + "{\"name\":\"etcd2\",\"clientPort\":4001,\"peerPort\":4012}]}";
         Path other = Files.createDirectories(home.resolve("clusters").resolve("mended"));
@@ -272,7 +272,8 @@ class StoppedClusterTest {
         assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
-        // Conflicts are also reported after 'add' or 'remove' has left an even number of members.
+        // Options that conflict with an existing cluster are also reported if its size is even, as it can be after
+        // 'add' or 'remove'.
         Path even = Files.createDirectories(home.resolve("clusters").resolve("even"));
         Files.createDirectories(even.resolve("etcd1.etcd"));
         Files.writeString(

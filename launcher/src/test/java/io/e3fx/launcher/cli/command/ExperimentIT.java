@@ -129,7 +129,7 @@ class ExperimentIT {
     }
 
     @Test
-    void experimentRejectsKilledMemberAndOwnerRestartsMemberAfterDelay() throws Exception {
+    void rejectsClusterWithKilledMember() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");

@@ -29,7 +29,7 @@ class HealthReportTest {
     private Optional<Endpoint> metricsUrl = Optional.empty();
 
     @Test
-    void healthyClusterIsConsistentEvenAtItsCompactedRevision() throws Exception {
+    void reportsConsistentWhenCompactedToCurrentRevision() throws Exception {
         cluster.put("/a", "1");
         cluster.compact(cluster.revision());
 
@@ -39,7 +39,7 @@ class HealthReportTest {
     }
 
     @Test
-    void attributesMetricsOnlyToMemberAtMetricsUrl() throws Exception {
+    void metricsFromSeparateUrlApplyOnlyToMemberThatServesThem() throws Exception {
         metricsUrl = Optional.of(cluster.member("m2").endpoint());
         kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m2").reportFsyncs(5, Duration.ofSeconds(2)));
 
@@ -51,7 +51,7 @@ class HealthReportTest {
     }
 
     @Test
-    void staysConsistentIfCompactedDuringTheCheck() throws Exception {
+    void reportsConsistentEvenIfCompactedDuringCheck() throws Exception {
         cluster.put("/a", "1");
         cluster.put("/a", "2");
         cluster.traffic().beforeNext(request -> request.target().endsWith("HashKV"), () -> {

@@ -35,7 +35,7 @@ class ShellTest {
     }
 
     @Test
-    void cmdLineEscapesWhatQuotesDoNotProtect() {
+    void escapesPercentSignsAndQuotesForCmdExe() {
         assertThat(Shell.CMD.line(List.of("a b", "%x%", "\"&"))).isEqualTo("\"a b\" ^%x^% ^\"\\^\"^&^\"");
     }
 

@@ -55,7 +55,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void runsSharedCommandOnV2WhenInvokedAsCtlOrWithApiVariable2(String name, String api) throws IOException {
+    void usesV2WhenInvokedAsCtlOrWhenEtcdctlApiIs2(String name, String api) throws IOException {
         try (FakeMember v2 = new FakeMember(
                 (_, out) -> FakeMember.write(
                         out,

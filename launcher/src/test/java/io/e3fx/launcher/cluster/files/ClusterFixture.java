@@ -51,7 +51,10 @@ public final class ClusterFixture {
         }
     }
 
-    /** Corrupts an early log entry, so that it cannot be mistaken for a torn write. The member must be stopped. */
+    /**
+     * Corrupts an entry near the start of the log, where the corruption cannot be mistaken for a torn write. The member
+     * must be stopped.
+     */
     public static void corruptLog(Path dataDirectory) throws IOException {
         final int middle = 200;
         List<Path> logs;

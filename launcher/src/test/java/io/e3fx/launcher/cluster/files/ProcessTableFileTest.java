@@ -17,8 +17,8 @@ class ProcessTableFileTest {
     private Path folder;
 
     /**
-     * The first owner is still notified when the next owner stops a member that the first one started. That late event
-     * must not be written to the process table.
+     * An owner is notified of the exit of a member that it started, even after it has closed the cluster and another
+     * owner has taken over. It must not write that late event to the process table.
      */
     @Test
     void closedOwnerDoesNotOverwriteNextOwnersTable() {

@@ -156,7 +156,10 @@ class OwnerPortTest {
         assertThat(link.send(new ClusterCommand.Down())).isEmpty();
     }
 
-    /** A killed owner leaves its file behind, and another owner may be assigned the same port. */
+    /**
+     * A killed owner leaves its port file behind. The owner of another cluster may later get that port, and must not be
+     * mistaken for this cluster's owner.
+     */
     @Test
     void ignoresOwnerOfAnotherClusterOnReusedPort() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();

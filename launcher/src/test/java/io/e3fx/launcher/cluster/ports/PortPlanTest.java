@@ -80,7 +80,7 @@ class PortPlanTest {
     }
 
     @Test
-    void returnsToPreferredClientPortOnceItIsFreeAndUnowned() throws Exception {
+    void returnsToPreferredClientPortOnceFreeUnlessAnotherClusterOwnsIt() throws Exception {
         ClusterRecord created = ClusterRecord.bootstrap(defaultPorts());
         ClusterRecord displaced = restarting(defaultPorts(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);

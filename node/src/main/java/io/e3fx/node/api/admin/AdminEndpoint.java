@@ -115,7 +115,10 @@ public final class AdminEndpoint implements Api {
         exchange.respondJson(200, json);
     }
 
-    /** Commits a no-op through Raft like a write, regardless of auth and alarms. Changes no key or revision. */
+    /**
+     * Commits a no-op entry through Raft. The entry is replicated like a write, but auth and alarms do not block it,
+     * and it changes no key or revision.
+     */
     private void barrier(ServerExchange exchange) {
         exchange.whenDone(
                 member.consensus().propose(new Command.Barrier(member.clock().instant())),

@@ -29,7 +29,8 @@ record StoreFaults(ServedMember member) {
      */
     CompletableFuture<String> compact() {
         ByteString key = ByteString.of("/_e3fx/compact/" + UUID.randomUUID());
-        // Propose both requests at once, so that the key is deleted even if the outcome of the put is unknown.
+        // Propose the delete without waiting for the put, so that the key is deleted even if the put's outcome is
+        // unknown.
         return propose(new V3Request.Put(key, ByteString.EMPTY, 0, Set.of()))
                 .thenCombine(
                         propose(new V3Request.DeleteRange(KeyRange.of(key), Set.of())),

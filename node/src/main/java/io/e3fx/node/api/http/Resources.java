@@ -24,7 +24,7 @@ public record Resources(
         BodyMemory bodies,
         BodyMemory responses,
         Optional<ClientFaults> faults) {
-    /** The user agent of the launcher and the app, which no fault affects. */
+    /** The user agent of the launcher and the app. Their requests are exempt from injected faults. */
     private static final String MONITOR_USER_AGENT = "e3fx";
 
     public static Resources on(Executor pool, ApiLimits limits, Optional<ClientFaults> faults) {

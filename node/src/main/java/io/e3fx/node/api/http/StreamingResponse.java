@@ -39,8 +39,8 @@ public final class StreamingResponse {
     /**
      * Sends the headers and starts streaming.
      *
-     * @param holds is called before each piece. If an injected fault is stalling the response, it returns a future that
-     *     completes when the fault ends.
+     * @param holds supplies, before each piece, a future that completes when the injected fault that stalls this
+     *     response ends; empty if there is no such fault
      */
     public void begin(ContentType contentType, Source pieces, Supplier<Optional<CompletableFuture<Void>>> holds) {
         stall = holds;
@@ -85,7 +85,7 @@ public final class StreamingResponse {
                 return Action.SCHEDULED;
             }
             if (!detectsDisconnect) {
-                detectsDisconnect = true; // Detecting before the headers are sent would fail a half-closed client.
+                detectsDisconnect = true; // Not before the headers are sent: a half-closed client would miss them.
                 detectDisconnect();
             }
             hold.ifPresent(earlier -> earlier.cancel(false));

@@ -46,7 +46,6 @@ final class AccessControl {
         record RootRole() implements Requirement {}
     }
 
-    /** Returns whether auth is disabled. */
     boolean isAuthDisabled() {
         return !auth().isEnabled();
     }

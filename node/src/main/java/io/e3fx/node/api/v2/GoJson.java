@@ -20,7 +20,10 @@ import tools.jackson.core.json.JsonFactory;
  * after the first value is ignored. A value of the wrong type is rejected. Memory use is bounded by the body size.
  */
 final class GoJson {
-    /** Go's nesting limit. All other sizes are bounded by the body size. */
+    /**
+     * The nesting limit of Go's JSON parser. Names, strings and numbers need no limits of their own, because the body
+     * size is limited.
+     */
     private static final int MAX_DEPTH = 10_000;
 
     private static final TokenStreamFactory FACTORY = JsonFactory.builder()

@@ -34,7 +34,7 @@ final class KeyListing implements Document {
     private final Deque<Open> open = new ArrayDeque<>();
     private boolean started;
 
-    /** A directory whose end is not yet written. */
+    /** A directory whose JSON has been started but not yet closed. */
     private static final class Open {
         private final TreeNode.Directory directory;
         private final Iterator<Map.Entry<Bytes, TreeNode>> children;

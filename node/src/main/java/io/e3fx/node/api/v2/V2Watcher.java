@@ -15,7 +15,10 @@ final class V2Watcher {
     private final Span span;
     private final Runnable wakeUp;
 
-    /** Allocated on the first event, because most watchers are idle for a long time. Guarded by this. */
+    /**
+     * The undelivered events. The queue is allocated on the first event, because most watchers are idle for a long
+     * time. Guarded by this.
+     */
     private @Nullable Queue<V2Event> events;
 
     /** Whether no events will follow those already queued. Guarded by this. */

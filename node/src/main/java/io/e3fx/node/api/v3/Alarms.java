@@ -47,8 +47,8 @@ final class Alarms {
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
         } else {
-            // As in etcd, check the permission before proposing. A check at apply time could change the result of
-            // replaying existing log entries.
+            // As in etcd, check the permission before proposing. If it were checked at apply time, alarm entries that
+            // are already in the log could be rejected when they are replayed.
             context.readAsClusterRoot(
                     call,
                     ServiceContext.Consistency.LINEARIZABLE,

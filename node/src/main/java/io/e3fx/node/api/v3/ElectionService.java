@@ -118,7 +118,10 @@ final class ElectionService {
         });
     }
 
-    /** Resigning without being the leader is not an error (recorded case election-resign-nothing). */
+    /**
+     * Gives up leadership by deleting the leader key. It is not an error if the caller is not the leader (recorded case
+     * election-resign-nothing).
+     */
     private void resign(Call call, ResignRequest message, Responder<ResignResponse> responder) {
         if (!message.hasLeader()) {
             responder.reject(NO_LEADER_GIVEN);

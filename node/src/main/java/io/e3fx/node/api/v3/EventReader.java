@@ -22,8 +22,8 @@ final class EventReader {
     static final int MAX_REVISIONS = 1000;
 
     /**
-     * A response stops growing at this size, so that one more maximum-size write still fits in the 4 MiB that many
-     * clients accept.
+     * No more revisions are added to a response that has reached this size (2.5 MiB). Even if the last revision is a
+     * maximum-size write, the response then stays within the 4 MiB that many clients accept.
      */
     private static final int MAX_BYTES = 5 << 19;
 
@@ -89,7 +89,8 @@ final class EventReader {
             return known;
         }
         Read read = readUncached(keyspace, query);
-        // Do not cache large results: a revision can be of any size, and would stay in memory after compaction.
+        // Do not cache large results. One revision can have any number of events, and the cache would keep them in
+        // memory even after compaction.
         last = read.events() instanceof LazyList || bytes(read.events()) >= MAX_BYTES ? null : read;
         return read;
     }

@@ -16,8 +16,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A client's stream of lease renewals. Renewals that arrive together share one leadership check and one write.
- * Responses are sent in request order.
+ * A client's stream of lease renewals. Renewals that arrive together share one leadership check, and their responses
+ * share one socket write. Responses are sent in request order.
  */
 final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
     /** The maximum number of pending renewals. At this limit, HTTP/2 flow control holds back further requests. */

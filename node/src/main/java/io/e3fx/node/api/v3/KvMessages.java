@@ -107,7 +107,8 @@ final class KvMessages {
             case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
             case UNRECOGNIZED -> Compare.Result.UNKNOWN;
         };
-        // If the request's operand does not match its target, the getters below return 0 or an empty value.
+        // A request may set the wrong operand, such as a value for a VERSION comparison. The getters below then return
+        // 0 or an empty value, which is used as the operand.
         Compare.Target target = switch (message.getTarget()) {
             case VERSION -> new Compare.Version(message.getVersion());
             case CREATE -> new Compare.Create(message.getCreateRevision());
@@ -196,8 +197,8 @@ final class KvMessages {
     }
 
     /**
-     * Converts a result to a {@link TxnResponse}. If its operations together have many key-value pairs, they are
-     * converted lazily, while the response is sent.
+     * Converts a result to a {@link TxnResponse}. If the transaction returns many key-value pairs in total, the pairs
+     * are converted lazily, while the response is sent.
      */
     static Message txn(V3Response.Txn response, ResponseHeader header) {
         TxnResponse.Builder message = TxnResponse.newBuilder().setHeader(header).setSucceeded(response.succeeded());

@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN, as in etcd,
- * where these services are clients of the others (recorded case lock-unknown-lease).
+ * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN. etcd does
+ * the same, because it implements these services as clients of its own API (recorded case lock-unknown-lease).
  */
 record LockSteps(ServiceContext context) {
     /** The maximum number of operations in a lock or election transaction. */

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a large result that is read from one immutable state, without blocking writes. Each part is built on the pool
- * after the previous one has been consumed.
+ * Streams a large result that is read from one immutable state, without blocking writes. Each part is built on the
+ * server's thread pool after the previous part has been consumed.
  */
 final class PartSender<M> implements ResponseStream<M>, Responder<PartSender.Parts<M>> {
     private static final Logger LOG = LoggerFactory.getLogger(PartSender.class);

@@ -74,9 +74,11 @@ final class PasswordHashing {
     }
 
     /**
-     * Lets a v3 client authenticate as a v2 root user. The token holds the user's Basic credentials, so any member can
-     * verify it without a log entry. A v2 client sends the same credentials with each request. All other users get
-     * "authentication is not enabled", which makes clients continue without a token.
+     * Lets a v3 client log in as a v2 root user while only v2 auth is enabled. All other users get "authentication is
+     * not enabled", which makes clients continue without a token.
+     *
+     * <p>The token holds the user's Basic credentials, so any member can verify it without a log entry. This exposes no
+     * more than the v2 API does, whose clients send the same credentials with each request.
      */
     private void loginV2Root(AuthenticateRequest request, Applied applied, Responder<AuthenticateResponse> responder) {
         byte[] pair = (request.getName() + ":" + request.getPassword()).getBytes(UTF_8);

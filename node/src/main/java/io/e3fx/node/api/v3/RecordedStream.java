@@ -83,8 +83,8 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     private void observe(Message response) {
         switch (response) {
             case WatchResponse watch when watch.getCreated() && watch.getCanceled() -> recorded.flush("WatchRejected");
-            // The most recently recorded keys are those of this watch's create request, because a watch stream accepts
-            // no further request until it has responded to a create request.
+            // watchOpened() takes the watch's keys from the most recent request. That is always this watch's create
+            // request, because the stream accepts no further request until it has responded to the create.
             case WatchResponse watch when watch.getCreated() -> recorded.watchOpened(watch.getWatchId());
             case WatchResponse watch
             when watch.getCanceled() -> {

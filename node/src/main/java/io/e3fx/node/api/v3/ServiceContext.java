@@ -229,7 +229,10 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
                 : Optional.of(V3Rejection.INVALID_AUTH_TOKEN);
     }
 
-    /** Returns the applied state, once this member has applied the entries that the auth token depends on. */
+    /**
+     * Returns a state that is recent enough to validate the call's auth token. If the token is newer than this member's
+     * auth state, the member catches up first.
+     */
     private CompletableFuture<Applied> stateForToken(Call call) {
         Applied applied = member.consensus().applied();
         return callers.isTokenAhead(call, applied.state().v3Auth())

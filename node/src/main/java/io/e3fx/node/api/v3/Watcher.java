@@ -72,7 +72,6 @@ final class Watcher {
         return request.getFragment();
     }
 
-    /** Returns the next revision to read. */
     long nextRevision() {
         return nextRevision;
     }
@@ -138,8 +137,8 @@ final class Watcher {
      * @param store supplies the latest state
      */
     Update read(long notifiedRevision, Supplier<Keyspace> store) {
-        // Reset 'unread' before fetching the keyspace, so that no change is missed: a change made after the fetch sets
-        // 'unread' again.
+        // Reset firstUnreadRevision before fetching the keyspace, so that no change is missed: a change made after the
+        // fetch sets the field again.
         long from = Math.max(nextRevision, firstUnreadRevision.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {

@@ -61,8 +61,9 @@ final class ConfigurationEntries {
     }
 
     /**
-     * Returns a copy of the request that has only the first entry and does not commit it. The caller then resends that
-     * entry with the rest of the request, and Ratis would reject an entry that is already committed.
+     * Returns a copy of the request that has only the first entry, with a commit index below that entry. The entry must
+     * stay uncommitted because the caller resends it with the rest of the request, and Ratis rejects entries that are
+     * already committed.
      */
     static AppendEntriesRequestProto withOnlyFirstEntry(AppendEntriesRequestProto request) {
         LogEntryProto first = request.getEntries(0);

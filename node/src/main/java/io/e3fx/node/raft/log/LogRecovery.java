@@ -56,7 +56,8 @@ public final class LogRecovery {
                     : Optional.empty();
         }
         long applied = appliedIndex.getAsLong();
-        // Entries are not lost if the snapshot is newer than the applied index: a leader's snapshot replaces the log.
+        // If the snapshot is newer than the applied index, nothing is lost: the member has installed a snapshot from
+        // the leader, which replaces the log.
         if (applied <= lastIndex || applied < snapshotIndex) {
             return Optional.empty();
         }

@@ -30,13 +30,13 @@ final class RaftLogTail {
     private static final int CHECKSUM_BYTES = 4;
     private static final int MAX_LENGTH_BYTES = 5;
 
-    /** Disks write a sector atomically. */
+    /** The unit that a disk writes atomically. A torn write leaves whole sectors unwritten. */
     private static final int SECTOR_BYTES = 512;
 
     /** The protobuf tag of the "term" field, with which every entry starts. */
     private static final byte TERM_FIELD_TAG = 8;
 
-    /** The read buffer size, which avoids a system call per record. */
+    /** The size of the read buffer. Buffering avoids a system call per record. */
     private static final int WINDOW_BYTES = 1 << 16;
 
     private final FileChannel file;

@@ -66,9 +66,9 @@ public final class SerialFollower extends ForwardingServer {
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
     /**
-     * The latest append that truncates the log. Until this append completes, Ratis's flush index still includes the
-     * replaced entries. Another request could therefore commit the new entries before they are synced, and {@link
-     * AppliedIndexFile} must never record an unsynced entry. Guarded by the lock.
+     * The latest append that truncates the log. Until it completes, later requests must not advance the commit index.
+     * Ratis's flush index still includes the replaced entries, so the new entries could be committed before they are
+     * synced. {@link AppliedIndexFile} must never record such an entry. Guarded by the lock.
      */
     private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
 
@@ -180,8 +180,8 @@ public final class SerialFollower extends ForwardingServer {
         }
         CompletableFuture<AppendEntriesReplyProto> first =
                 super.appendEntriesAsync(ConfigurationEntries.withOnlyFirstEntry(rest));
-        // A single entry is resent through firstOf, which does not commit it. The second request adds nothing to the
-        // log in that case, so Ratis would commit the entry without waiting for the truncation.
+        // If there is only one entry, the second request must not commit it either, so use withOnlyFirstEntry again.
+        // That request adds nothing to the log, so Ratis would commit the entry without waiting for the truncation.
         AppendEntriesRequestProto again =
                 rest.getEntriesCount() == 1 ? ConfigurationEntries.withOnlyFirstEntry(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);

@@ -6,10 +6,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Lets a member grant votes even if it starts as a non-voter, as Raft requires (dissertation, section 4.1). A member
- * that is being added, promoted or removed may have to vote for a leader to be elected. But Ratis starts a non-voter as
- * a listener or leaves it in the starting state, so the member rejects all candidates until a leader contacts it. This
- * class changes the role by reflection, because Ratis has no API for that.
+ * Lets a member grant votes even if it starts as a non-voter, as Raft requires (dissertation, section 4.1). An election
+ * may need the vote of a member that is being added, promoted or removed. But Ratis starts a non-voter as a listener or
+ * leaves it in the starting state, so the member rejects all candidates until a leader contacts it. This class changes
+ * the role by reflection, because Ratis has no API for that.
  */
 final class FollowerRole {
     private static final String REASON = "may have to vote";
@@ -17,13 +17,13 @@ final class FollowerRole {
     private FollowerRole() {}
 
     /**
-     * Turns a started server into a running follower that does not campaign. Does nothing if Ratis started the server
-     * as a voter.
+     * Makes a Ratis server that started as a non-voter a follower, so that it votes but does not campaign. Does nothing
+     * if the server started as a voter.
      *
      * @return whether the role was changed, in which case elections are paused
      */
     static boolean assume(RaftServer.Division division) {
-        // Ratis holds the division's lock whenever it changes roles.
+        // Lock the division, as Ratis itself does whenever it changes the role.
         synchronized (division) {
             boolean isListener = division.getInfo().isListener();
             if (!isListener && division.getInfo().getLifeCycleState() != LifeCycle.State.STARTING) {

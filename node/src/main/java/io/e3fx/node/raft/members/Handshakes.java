@@ -103,10 +103,9 @@ final class Handshakes {
     }
 
     /**
-     * Schedules an immediate handshake with every peer.
+     * Schedules an immediate handshake with every peer. If a call to a peer is in flight, the new handshake follows it.
      *
-     * @return a future that completes when a new handshake with each peer has succeeded or failed, which takes at most
-     *     two calls per peer: the call in flight and the new call
+     * @return a future that completes when all of the new handshakes have succeeded or failed
      */
     CompletableFuture<Void> refresh() {
         return CompletableFuture.allOf(

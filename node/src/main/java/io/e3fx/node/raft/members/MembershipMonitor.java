@@ -169,8 +169,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Makes this member fail all later requests for its Raft term, so that a stopping leader does not select it as the
-     * successor.
+     * Marks this member as stopping, so that it fails when a peer asks for its Raft term. A leader that is also
+     * stopping then does not transfer leadership to this member.
      */
     public void markStopping() {
         isStopping = true;
@@ -396,8 +396,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.dataId(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // A removed member trusts the voter list only if a leader reports it. Respond as a follower if this
-                // list may predate the removal.
+                // Respond as a follower if this voter list may predate the caller's removal. The caller then ignores
+                // the list, because a removed member trusts only a leader's list.
                 isBehind ? votes.asFollower() : votes);
     }
 

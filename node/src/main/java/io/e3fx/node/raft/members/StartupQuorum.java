@@ -26,7 +26,7 @@ final class StartupQuorum {
     record Timeouts(Duration all, Duration max) {}
 
     /**
-     * Starts the timeouts of the wait for the peers.
+     * Creates an instance whose timeouts start now.
      *
      * @param hasResponded whether a peer has responded
      */

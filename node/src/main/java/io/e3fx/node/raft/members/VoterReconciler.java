@@ -123,8 +123,8 @@ final class VoterReconciler {
         } else {
             isStalled = false;
         }
-        // Publish the member that is being added even if its step has just completed. While a member is published as
-        // the newcomer, its removal is not confirmed.
+        // Include the member being added in the votes, even if its step has just completed. This keeps a removal of
+        // that member from being confirmed too early.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(

@@ -3,8 +3,8 @@ package io.e3fx.node.raft.peer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Decides when a follower needs a separate message with the commit index. Under write load the next append carries the
- * index soon enough, which halves the number of messages. Not thread-safe.
+ * Decides when a follower needs a separate message with the commit index. Under write load, the next append carries the
+ * index soon enough, and omitting the separate message halves the number of messages. Not thread-safe.
  */
 final class CommitNotifications {
     private long sentIndex = RaftLog.INVALID_LOG_INDEX;

@@ -265,7 +265,10 @@ public final class PeerCallHandler implements PeerServer.Service {
         return new PeerException(Reason.REJECTED, reason);
     }
 
-    /** Maps a failure to the error sent to the caller, marking calls that definitely had no effect. */
+    /**
+     * Maps a failure to the error sent to the caller. If the call definitely had no effect, the error's reason is
+     * {@code NOT_DONE}.
+     */
     private static Throwable toPeerError(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

@@ -164,7 +164,10 @@ public final class PeerLinks implements AutoCloseable {
         }
     }
 
-    /** Reconnects immediately to a previously unreachable member that has just called. */
+    /**
+     * Reconnects to an unreachable member without waiting for the next retry. Used when a call from that member shows
+     * that it is back.
+     */
     public void retryNow(MemberId member) {
         network.retryNow(member);
     }

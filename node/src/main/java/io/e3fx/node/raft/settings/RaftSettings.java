@@ -90,7 +90,6 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
      * @param electionTimeout the minimum election timeout; the actual timeout is random, up to twice this value
      */
     public record Timing(Duration heartbeatInterval, Duration electionTimeout) {
-        /** Returns the maximum election timeout. */
         public Duration maxElectionTimeout() {
             return Durations.times(electionTimeout, 2);
         }

@@ -41,7 +41,7 @@ final class AdminWireTest extends WireTest {
     }
 
     @Test
-    void barrierCommitsWithoutChangingEtcdIndex() throws IOException {
+    void barrierRequestCommitsRaftEntryWithoutChangingEtcdIndex() throws IOException {
         Response response = client.send("POST", "/e3fx/v1/admin/barrier", TOKEN).response();
 
         assertThat(response.status()).isEqualTo(200);

@@ -32,7 +32,7 @@ public final class EchoService {
     /** The name of each stream that has closed. */
     public final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
 
-    /** The number of responses that counting streams have produced. */
+    /** The number of responses that all calls of the {@code Count} method have produced. */
     public final AtomicInteger produced = new AtomicInteger();
 
     public List<Rpc<?, ?>> methods() {

@@ -143,7 +143,7 @@ final class TlsWireTest {
     }
 
     @Test
-    void acceptsAnyHostNameAndOwnHttpsOrigin() throws Exception {
+    void acceptsAnyHostHeaderAndSameOriginRequests() throws Exception {
         try (RawClient client = client("client", "TLSv1.3")) {
             client.sendRaw("GET /version HTTP/1.1\r\nHost: kv.example\r\n\r\n");
             assertThat(client.response().status()).isEqualTo(200);

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client that sends an unneeded body still gets a response and can reuse its connection. */
+/**
+ * Tests that a client still gets a response, and can reuse its connection, after sending a body that the server does
+ * not need.
+ */
 final class UnreadBodyTest extends WireTest {
     private static final String BODY = "0123456789";
 

@@ -39,7 +39,7 @@ final class AccessWireTest {
 
     private static final String QUICK_S = "$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy";
 
-    /** A hash with the default cost. */
+    /** A bcrypt hash with the default cost, so that checking a password against it is slow. */
     private static final String SLOW = "$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2";
 
     private InMemoryNode node;

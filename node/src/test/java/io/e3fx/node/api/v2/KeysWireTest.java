@@ -138,7 +138,7 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void limitsFormToTenMebibytesWithError210() throws IOException {
+    void rejectsFormOverTenMebibytesWithError210() throws IOException {
         int limit = V2Limits.DEFAULT.form().maxBytes();
         assertThat(put("/v2/keys/a?noValueOnSuccess=1", form(limit)).status()).isEqualTo(201);
         Response response = put("/v2/keys/a", form(limit + 1));
@@ -228,7 +228,7 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void quorumReadsAndWritesWithoutAQuorumAreError300() throws IOException {
+    void quorumReadsAndWritesFailWithError300WhenQuorumIsLost() throws IOException {
         String timedOut = """
                 {"errorCode":300,"message":"Raft Internal Error","cause":"etcdserver: request timed out","index":0}
                 """;

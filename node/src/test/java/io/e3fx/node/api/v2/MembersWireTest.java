@@ -89,7 +89,7 @@ final class MembersWireTest extends WireTest {
     }
 
     @Test
-    void contentTypeWithParametersIsCaseInsensitive() throws IOException {
+    void acceptsJsonContentTypeWithMixedCaseAndParameters() throws IOException {
         String header = "Content-Type: Application/JSON ; charset=utf-8";
         assertThat(send("POST", "/v2/members", header, urls("http://a:1")).status())
                 .isEqualTo(201);

@@ -39,7 +39,7 @@ final class ReadinessWireTest {
                 "/v2/stats/self",
                 "/v2/auth/users"
             })
-    void rejectsStaleReadsWithNoQuorumError(String path) throws IOException {
+    void rejectsReadsWithNoQuorumErrorUntilReady(String path) throws IOException {
         start(SHORT);
         Response response = client.send("GET", path).response();
         assertThat(response.status()).isEqualTo(500);

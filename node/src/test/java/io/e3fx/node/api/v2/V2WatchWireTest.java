@@ -115,7 +115,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void toleratesDisconnectOfStreamServedFromHistory() throws IOException {
+    void keepsServingAfterClientClosesStreamThatReplayedPastEvent() throws IOException {
         set("a", "1");
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true&waitIndex=4").head();
         watcher.chunk();

@@ -181,7 +181,7 @@ final class WatchHubTest {
     @Test
     void watcherWithFutureWaitIndexSkipsEarlierEvents() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 3, Span.ONCE);
-        V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // As an unsigned index, -1 is 2^64-1.
+        V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // -1 is read as unsigned: 2^64-1.
 
         set("/a", "1");
         set("/a", "2");
@@ -211,7 +211,7 @@ final class WatchHubTest {
             set("/a", large);
         }
 
-        // An event also holds the previous value, so it takes 1.8 MB, and only one fits in the history's size limit.
+        // Only the last event fits in the history. Each event takes 1.8 MB, because it also holds the previous value.
         assertThat(register("/a", WatchScope.Depth.NODE, 5, Span.ONCE))
                 .isEqualTo(new WatchRegistration.Outdated(new StoreError(
                         V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of("the requested history has been cleared [6/5]"), 6)));

@@ -28,7 +28,7 @@ class KvServiceTest {
     }
 
     @Test
-    void rejectsEmptyOperation() {
+    void rejectsTransactionWithEmptyOperation() {
         TxnRequest empty = TxnRequest.newBuilder()
                 .addFailure(RequestOp.getDefaultInstance())
                 .build();

@@ -85,7 +85,7 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void alarmWithoutAKindChangesNothing() {
+    void activatingAlarmWithoutTypeChangesNothing() {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(AlarmAction.ACTIVATE)
                 .setMemberID(1)

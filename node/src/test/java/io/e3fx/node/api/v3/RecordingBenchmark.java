@@ -40,7 +40,7 @@ class RecordingBenchmark {
     }
 
     @Test
-    void costPerCall() {
+    void measuresCpuTimeThatClientStatisticsAddPerCall() {
         Rpc<RangeRequest, RangeRequest> echo =
                 Rpc.unary("/KV/Range", List.of(), REQUEST, (_, request, responder) -> responder.send(request));
         var recorded =

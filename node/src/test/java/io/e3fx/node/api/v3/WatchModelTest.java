@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients read intermittently while random requests, often many per log entry, change and compact the store. Each
- * watcher's events are compared with the complete history. The seeds are fixed; {@code -De3fx.seed=} selects another
- * one.
+ * Tests watches against a model. Random requests, often many per log entry, change and compact the store while clients
+ * read intermittently. Each watcher's events are compared with the complete history. The seeds are fixed;
+ * {@code -De3fx.seed=} selects another one.
  */
 class WatchModelTest {
     private static final int STEPS = 3000;

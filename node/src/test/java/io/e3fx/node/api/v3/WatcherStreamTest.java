@@ -193,7 +193,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void filtersDropEvents() {
+    void noPutAndNoDeleteFiltersSuppressEvents() {
         assertCreated(key("a").addFilters(FilterType.NOPUT), "0@1 created");
         assertCreated(key("a").addFilters(FilterType.NODELETE), "1@1 created");
 
@@ -214,7 +214,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void sendsFragmentsConsecutively() {
+    void sendsNoOtherResponseBetweenFragments() {
         String value = "x".repeat(700_000);
         List<String> keys = List.of("a", "b", "c", "d");
         keys.forEach(key -> store.put(key, value));
@@ -293,7 +293,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void unwatchedKeysCauseNoWakeUp() {
+    void writesToUnwatchedKeysDoNotWakeStream() {
         assertCreated(key("a"), "0@1 created");
         assertCreated(range("b", "c"), "1@1 created");
         assertResponses();

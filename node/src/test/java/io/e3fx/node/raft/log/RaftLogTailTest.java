@@ -53,7 +53,7 @@ class RaftLogTailTest {
         }
     }
 
-    /** The log is larger than the read buffer, and records span buffer boundaries. */
+    /** Uses a log that is larger than the read buffer, so that records span buffer boundaries. */
     @Test
     void findsEndOfLargeLog() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {

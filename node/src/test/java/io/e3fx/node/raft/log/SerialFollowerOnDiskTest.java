@@ -91,7 +91,7 @@ class SerialFollowerOnDiskTest {
     }
 
     @Test
-    void keepsConfigurationSentWithConflictingEntries(@TempDir Path folder) throws Exception {
+    void adoptsNewConfigurationWhenConflictingEntriesAreReplaced(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(

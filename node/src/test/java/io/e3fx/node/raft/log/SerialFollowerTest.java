@@ -161,8 +161,8 @@ class SerialFollowerTest {
     }
 
     /**
-     * While a log truncation is pending, Ratis counts the replacement entries as synced. A member elected in that state
-     * would count its unsynced entries toward the quorum.
+     * A member must sync its log before it campaigns. While a log truncation is pending, Ratis treats the replacement
+     * entries as synced, so a member elected at that time would count unsynced entries toward the quorum.
      */
     @Test
     void syncsLogAndOwnVoteBeforeCampaigning() throws Exception {
@@ -186,8 +186,8 @@ class SerialFollowerTest {
     }
 
     /**
-     * The thread that appends a new leader's entries waits for the candidacy to end. A candidate that kept waiting for
-     * its log to be synced would block that thread.
+     * A candidate must stop waiting for its log sync when a new leader appears. Otherwise it would block the thread
+     * that appends the leader's entries, which waits for the candidacy to end.
      */
     @Test
     void stopsWaitingForSyncWhenCandidacyEnds() throws Exception {
@@ -258,7 +258,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void rejectsAppendWithoutWaitingForSync() throws Exception {
+    void appendRejectionDoesNotWaitForLogSync() throws Exception {
         AppendEntriesReplyProto rejection = rejection(3, 2);
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(rejection));

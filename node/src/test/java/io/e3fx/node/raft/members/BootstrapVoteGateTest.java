@@ -25,7 +25,7 @@ class BootstrapVoteGateTest {
     }
 
     @Test
-    void opensOnceAllPeersHaveRecordedDataDirectoryId() {
+    void allowsVotingOnceAllPeersHaveRecordedDataDirectoryId() {
         assertThat(voteGate.isDone(THREE)).isFalse();
         accepting.add(SECOND);
         assertThat(voteGate.isDone(THREE)).isFalse();
@@ -43,7 +43,7 @@ class BootstrapVoteGateTest {
     }
 
     @Test
-    void staysClosedWithoutMajority() {
+    void forbidsVotingWithoutMajority() {
         nanos += 1_000_000;
         assertThat(voteGate.isDone(THREE)).isFalse();
         assertThat(voteGate.isDone(Set.of(SELF, SECOND))).isFalse();
@@ -53,7 +53,7 @@ class BootstrapVoteGateTest {
     }
 
     @Test
-    void staysOpenOnceOpened() {
+    void votingStaysAllowedOnceAllowed() {
         accepting.addAll(THREE);
         assertThat(voteGate.isDone(THREE)).isTrue();
         accepting.clear();

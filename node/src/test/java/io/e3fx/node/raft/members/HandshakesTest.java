@@ -112,7 +112,7 @@ class HandshakesTest {
     }
 
     @Test
-    void handshakeFromUnreachablePeerTriggersEarlyHandshake() {
+    void handshakesEarlyWhenContactedByPreviouslyUnreachablePeer() {
         tick();
         responses.get(0).complete(view(sent.get(0).to(), Verdict.WELCOME));
         responses.get(1).completeExceptionally(new IllegalStateException());
@@ -122,7 +122,7 @@ class HandshakesTest {
     }
 
     @Test
-    void handshakeFromPeerThatHasAcceptedUsTriggersNoEarlyHandshake() {
+    void doesNotHandshakeEarlyWhenContactedByPeerThatAcceptedUs() {
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -131,7 +131,7 @@ class HandshakesTest {
     }
 
     @Test
-    void handshakeFromPeerThatHasNotAcceptedUsTriggersEarlyHandshake() {
+    void handshakesEarlyWhenContactedByPeerThatHasNotAcceptedUs() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();

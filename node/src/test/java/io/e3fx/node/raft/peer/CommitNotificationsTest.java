@@ -8,7 +8,7 @@ class CommitNotificationsTest {
     private final CommitNotifications notifications = new CommitNotifications();
 
     @Test
-    void notifiesIfCommitIndexStaysUnsentForTwoSamples() {
+    void sendsCommitIndexSeparatelyIfStillUnsentAtNextCheck() {
         assertThat(notifications.sample(7)).isTrue();
         assertThat(notifications.isDue(6)).isFalse();
         assertThat(notifications.sample(7)).isFalse();

@@ -128,7 +128,7 @@ class PeerSecurityTest {
         }
     }
 
-    /** Connects as a client that trusts the member but presents no certificate. */
+    /** Asserts that the member rejects a client that trusts the member but presents no certificate. */
     private static void assertAnonymousRejected(String address) throws Exception {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
         try (Socket anonymous = TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {

@@ -78,7 +78,7 @@ final class MutationLeases {
         }
         Long lease = granted.get(leaseOwner(write));
         if (lease == null) {
-            // Retrying is safe: a lease whose grant response was lost gets no keys and expires.
+            // Retrying the grant is safe. If a response was lost, the extra lease gets no keys and simply expires.
             lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
             granted.put(leaseOwner(write), lease);
             unused.add(lease);

@@ -29,9 +29,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report
- * its limits, so the first attempt sends the whole mutation. If that is too large, the next attempt uses etcd's default
- * limits, and each further attempt halves the size. Used once, by one thread.
+ * Applies a mutation in as few transactions as the server accepts, and never splits a group. The server does not report
+ * its transaction size limits, so the first attempt sends the whole mutation. If that is too large, the next attempt
+ * uses etcd's default limits, and each further attempt halves the size. Used once, by one thread.
  */
 final class MutationRun {
 
@@ -42,8 +42,9 @@ final class MutationRun {
     private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
 
     /**
-     * A mutation above this limit or {@link #MAX_TRIED_BYTES} is split without first being tried as one transaction. A
-     * cluster is unlikely to accept more than 10 MiB, because etcd warns about a higher request limit.
+     * A mutation with more operations than this, or more bytes than {@link #MAX_TRIED_BYTES}, is split without first
+     * being tried as one transaction. The byte limit is 10 MiB because few clusters accept more: etcd warns if
+     * {@code --max-request-bytes} is set higher.
      */
     private static final int MAX_TRIED_OPS = 20_000;
 
@@ -315,8 +316,9 @@ final class MutationRun {
     }
 
     /**
-     * Whether a directory delete includes the key with the directory's name. A permission on the prefix "/a/" does not
-     * cover the key "/a", so that key is included only if it exists.
+     * Whether a delete of the directory "/a/" should also delete the key "/a". That key is included only if it is
+     * readable and exists. Always including it would make the delete fail for a user whose permission covers only the
+     * prefix "/a/".
      */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
         if (!(write instanceof Write.DeletePrefix) || write.key().equals(Key.EMPTY)) {

@@ -93,8 +93,9 @@ final class RevisionReads {
     }
 
     /**
-     * Returns the changes that the request made, by comparing every range that it could have written with the previous
-     * revision. No other request wrote at this revision, so it does not matter which transaction branches ran.
+     * Returns the changes that the request made. Reads every range that the request could have written, at this
+     * revision and the previous one, and compares the results. No other request wrote at this revision, so it does not
+     * matter which transaction branches ran.
      */
     Changes changedBy(RawRequest request) throws InterruptedException {
         List<RequestOp> writes =

@@ -107,8 +107,8 @@ final class Transaction {
                 return modRevision == 0 || modRevision > after;
             });
         }
-        // The key did not exist at first, so check every revision: a binary search could miss that the key was created
-        // and deleted again.
+        // The key did not exist at revision "after", so check each later revision. A binary search could miss a key
+        // that was created and then deleted.
         for (long from = after + 1; from <= newest; from += MutationRun.DEFAULT_MAX_TXN_OPS) {
             long to = Math.min(newest, from + MutationRun.DEFAULT_MAX_TXN_OPS - 1);
             List<RangeRequest> requests = LongStream.rangeClosed(from, to)

@@ -24,7 +24,10 @@ public final class KeyExpirations {
         this.calls = calls;
     }
 
-    /** Returns the remaining TTL of a lease; absent without a lease, without permission, or at a pinned revision. */
+    /**
+     * Returns the remaining TTL of a lease. Returns empty if the ID is 0, the user may not read the lease, or reads are
+     * pinned to a revision.
+     */
     public Optional<Duration> remainingTtl(long lease) throws EtcdException, InterruptedException {
         if (lease == 0 || calls.pinnedRevision() > 0) {
             return Optional.empty();

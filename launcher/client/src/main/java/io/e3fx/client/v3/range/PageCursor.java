@@ -24,8 +24,8 @@ public final class PageCursor {
         /** Small pages, so that each request is cheap for the member. */
         SMALL(16, 1_000, 4),
         /**
-         * Large pages of keys without values. As with {@link #SMALL}, the requests of a long scan are narrowed to a
-         * prefix.
+         * Large pages of keys without values. As with {@link #SMALL}, each request of a long scan covers only one key
+         * prefix, so that etcd walks less of its index.
          */
         NAMES(500, 10_000, 8),
         /**

@@ -32,9 +32,9 @@ import java.util.function.Predicate;
 /**
  * Reads past changes from one member, using a watch that starts at an earlier revision. Confined to one thread.
  *
- * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full,
- * or a progress notification that can be trusted. Apart from progress notifications, etcd sends nothing for a range
- * without changes. A read of such a range ends after a timeout and is reported as unconfirmed.
+ * <p>The watch has caught up once it delivers one of these: the range's last change, a batch of events that is not
+ * full, or a reliable progress notification. For a range without changes, etcd sends no events. If no reliable progress
+ * notification arrives either, the read ends after a timeout and is reported as unconfirmed.
  */
 public final class PastChanges {
 
@@ -60,7 +60,7 @@ public final class PastChanges {
     private final Consumer<? super WriteEvent> sink;
     private long compacted;
 
-    /** All changes of the current range up to this revision were delivered or are not wanted. */
+    /** The revision up to which the current range has been read. All wanted changes up to it have been delivered. */
     private long seen;
 
     /**
@@ -95,8 +95,8 @@ public final class PastChanges {
     }
 
     /**
-     * Returns the ranges to watch. One range covers both the key {@code /app} and the prefix {@code /app/}, unless keys
-     * such as {@code /app-old/a} sort between them.
+     * Returns the ranges to watch for a key such as {@code /app} and its prefix {@code /app/}. Normally one range
+     * covers both. If other keys sort between them, such as {@code /app-old/a}, each gets its own range.
      */
     private List<ByteRange> ranges(ByteString name, ByteRange below) throws EtcdException, InterruptedException {
         if (!name.isEmpty()) {
@@ -117,9 +117,9 @@ public final class PastChanges {
         OptionalLong last = lastChange(range);
         boolean requestsProgress = last.isEmpty() && RangeWatch.hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
-            // Start one revision early, to detect a compaction at the first wanted revision. Such a compaction drops
-            // that revision's deletions and previous values. The overlap also guarantees that a watch opened after a
-            // full batch gets a response.
+            // Start one revision before the first wanted one, for two reasons. First, this detects a compaction at
+            // exactly the wanted revision, which drops that revision's deletions and previous values. Second, a watch
+            // that is reopened after a full batch always gets a response, because it repeats the last revision.
             long start = seen;
             try (RangeWatch stream = RangeWatch.open(
                     calls, List.of(range), watched.toString(calls.separator()), start, /* wantsPrevious= */ true)) {
@@ -264,7 +264,7 @@ public final class PastChanges {
             } catch (EtcdException _) {
                 stream.close();
             } catch (InterruptedException _) {
-                // A response arrived.
+                // The timer was cancelled because a response arrived.
             }
         });
     }

@@ -39,7 +39,7 @@ public final class RangeWatch implements AutoCloseable {
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
 
-    /** Before this version a progress notification could overtake the events of an unsynced watcher. */
+    /** The first etcd version in which a progress notification cannot overtake the events of an unsynced watcher. */
     private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
 
     private final V3Calls.Opened<WatchResponse> opened;
@@ -103,8 +103,8 @@ public final class RangeWatch implements AutoCloseable {
     }
 
     /**
-     * Waits for the member's next message, without checking it for a cancellation; absent when the stream was closed or
-     * has ended.
+     * Waits for the member's next response, which may be one that cancels the watch. Returns empty if the stream was
+     * closed or has ended.
      */
     public Optional<WatchResponse> response() throws EtcdException, InterruptedException {
         Endpoint endpoint = start.endpoint();

@@ -166,7 +166,7 @@ final class GrpcTransport implements V3Transport {
             Duration idleTimeout)
             throws IOException, InterruptedException {
         URI shown = URI.create(endpoint + rpc.gatewayPath());
-        // The log must not show the user's password.
+        // Do not log the body of an authenticate request, because it contains the password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
                 && !(requests.getFirst() instanceof AuthenticateRequest);
         Optional<String> text = isLogged ? Optional.of(MessageJson.text(requests.getFirst())) : Optional.empty();

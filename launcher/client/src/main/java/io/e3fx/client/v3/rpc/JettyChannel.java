@@ -55,7 +55,7 @@ final class JettyChannel implements GrpcChannel {
     private static final int WINDOW_BYTES = 8 << 20;
 
     static {
-        // Jetty would otherwise start JMX to compute this value, adding 100 ms to every ctl command.
+        // Preset this value, because Jetty would start JMX to compute it. That adds 100 ms to every ctl command.
         System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     }
 

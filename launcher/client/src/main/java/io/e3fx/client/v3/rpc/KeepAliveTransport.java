@@ -62,15 +62,18 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
             getHttpClient().getScheduler().schedule(this, Duration.ofNanos(idleTimeout.toNanos() / SILENT_INTERVALS));
         }
 
-        /** Whether a pending request has an extended timeout, as Defragment does because it may stall the server. */
+        /**
+         * Whether a pending request has an extended timeout. Defragment has one, for example, because it may stall the
+         * server.
+         */
         private boolean hasLongRunningRequest() {
             return session.getStreams().stream().anyMatch(stream -> stream.getIdleTimeout() > idleTimeout.toMillis());
         }
 
         @Override
         public void run() {
-            // Bytes sent since the last check also count as waiting for a response, because a request that has timed
-            // out no longer has a stream.
+            // The client is waiting for a response if a stream is open, or if it has sent bytes since the last check.
+            // The second test covers a request that has timed out, whose stream is already closed.
             boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
             silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
             bytesIn = connection.getBytesIn();

@@ -27,8 +27,8 @@ public final class ReadableKeys {
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
     /**
-     * The ranges that the last {@link #refresh} read, which the next one compares with. They are stored separately from
-     * {@link #readable}, because a new login replaces that cache.
+     * The ranges that the last {@link #refresh} read, kept so that the next refresh can detect a change.
+     * {@link #readable} cannot serve this purpose, because a new login replaces it.
      */
     private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
 

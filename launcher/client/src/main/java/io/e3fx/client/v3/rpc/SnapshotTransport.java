@@ -85,7 +85,7 @@ public final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The request's type determines the response's type.
+    @SuppressWarnings("unchecked") // The cast is safe: the request type determines the response type.
     public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         if (Thread.interrupted()) {
@@ -234,7 +234,7 @@ public final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // Only the Watch method reaches the cast.
+    @SuppressWarnings("unchecked") // The cast is safe: only the Watch method reaches it.
     public <A extends Message> Responses<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException {

@@ -217,8 +217,8 @@ public final class V3Calls {
                 return call.run(login.token(endpoint));
             }
         } catch (GrpcException rejection) {
-            // A learner rejects a request without processing it. The status is UNAVAILABLE, or FAILED_PRECONDITION
-            // since etcd 3.6.
+            // Treat a learner's rejection as an unsent request, because the learner has not processed it. Match the
+            // message, because the status changed from UNAVAILABLE to FAILED_PRECONDITION in etcd 3.6.
             if (rejection.text().contains(LEARNER)) {
                 throw new NotSentException(rejection.text(), rejection);
             }
@@ -241,7 +241,7 @@ public final class V3Calls {
                 positive(header.getRevision()),
                 OptionalLong.empty(),
                 positive(header.getRaftTerm()),
-                // The cluster ID is 0 if the response has no header.
+                // Treat cluster ID 0 as unknown: it means that the response has no header.
                 Optional.of(header.getClusterId()).filter(id -> id != 0).map(Long::toHexString),
                 endpoint);
     }
@@ -304,7 +304,10 @@ public final class V3Calls {
                 .build();
     }
 
-    /** Reads the current revision. This also verifies the member, so a write that follows needs no separate check. */
+    /**
+     * Reads the current revision. The response also verifies that the member belongs to the expected cluster, so a
+     * write that follows need not check that again.
+     */
     public long currentRevision() throws EtcdException, InterruptedException {
         Reply<?> reply = call(V3Method.RANGE, probeRequest());
         options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));

@@ -41,10 +41,16 @@ public final class ChangeStream implements WatchStream {
     /** The pause between two checks for empty directories. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    /** When the held-back events reach this size, the check for empty directories runs early to limit memory use. */
+    /**
+     * Limits the memory for events that are held back until the next check for empty directories. When they exceed this
+     * size, the check runs early.
+     */
     private static final long MAX_HELD_BYTES = 4 << 20;
 
-    /** How long {@link #catchUp} waits for a response. etcd syncs watchers every 100 ms; busy members take longer. */
+    /**
+     * How long {@link #catchUp} waits for a response. etcd sends missed events to watchers every 100 ms; the rest of
+     * this time is a margin for busy members.
+     */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
 
     /**
@@ -53,7 +59,7 @@ public final class ChangeStream implements WatchStream {
      */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
-    /** The number of undelivered events that counts as a backlog, because processing them takes noticeable time. */
+    /** The stream has a backlog once this many events are undelivered. Processing that many takes noticeable time. */
     private static final int BACKLOG_EVENTS = 5_000;
 
     private final V3Calls calls;
@@ -73,7 +79,7 @@ public final class ChangeStream implements WatchStream {
     private volatile boolean hasBacklog;
     private boolean isFragment;
 
-    /** The number of revisions in the fragments of the current response. */
+    /** The number of revisions received so far in the current watch response, counted across its fragments. */
     private int batchRevisions;
 
     /** All events up to this revision were received. */

@@ -136,7 +136,10 @@ final class DirectoryRead {
 
     /** A range of a directory's keys, and the prefix that precedes the child's name in each of them. */
     private record Part(ByteRange range, ByteString prefix) {
-        /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
+        /**
+         * Returns the key ranges that make up a directory. The root has three: the keys that start with the separator,
+         * the keys that sort before those, and the keys that sort after them. Any other directory has one.
+         */
         static List<Part> of(TreePath directory, ByteString separator) {
             if (!directory.isRoot()) {
                 ByteString prefix = Pairs.bytes(directory.prefix());
@@ -240,7 +243,10 @@ final class DirectoryRead {
         return -1;
     }
 
-    /** Emits the undecided keys that are not a prefix of {@code next}, and so cannot be directories. */
+    /**
+     * Emits as plain keys those keys in {@code undecided} that are not a prefix of {@code next}. Keys arrive in order,
+     * so no later key can turn them into directories.
+     */
     private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
             key(undecided.pop());

@@ -81,7 +81,10 @@ final class PathRead {
         resolveUndecided(ByteString.EMPTY);
     }
 
-    /** Reports each key in {@code undecided} as soon as the next scanned key shows whether it is also a directory. */
+    /**
+     * Reports the keys in {@code undecided} that can now be classified. The next scanned key, {@code next}, shows
+     * whether such a key has keys below it and so is also a directory.
+     */
     private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty()) {
             ByteString key = undecided.getFirst().getKey();

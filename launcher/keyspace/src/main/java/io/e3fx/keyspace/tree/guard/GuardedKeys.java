@@ -96,11 +96,11 @@ final class GuardedKeys extends ForwardingReads {
     }
 
     /**
-     * Returns the paths whose sibling keys the guard samples for Kubernetes data.
+     * Returns the paths that the writes affect. The guard looks for Kubernetes data among the siblings of each path.
      *
-     * <p>A key that has the same name as a directory (an {@linkplain TreePath#asOwnKey own key}) gives two paths: one inside
-     * that directory and one beside it. The first written key always gives both, because it may come from a search, and
-     * its directory may never have been listed.
+     * <p>A key that has the same name as a directory (an {@linkplain TreePath#asOwnKey own key}) gives two paths: one
+     * inside that directory and one beside it. The first written key always gives both: if it was found by a search, a
+     * directory of the same name may exist without ever having been listed.
      */
     private List<TreePath> affectedPaths(List<Write> writes) {
         List<TreePath> paths = writes.stream()

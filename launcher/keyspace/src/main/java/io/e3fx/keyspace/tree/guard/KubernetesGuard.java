@@ -36,7 +36,7 @@ public final class KubernetesGuard {
         LIFTED
     }
 
-    /** Starts a sample of the cluster's values. */
+    /** Creates a search that reads a bounded sample of the cluster's values. */
     @FunctionalInterface
     public interface Sampler {
         ValueSample within(ValueSample.Bounds bounds);
@@ -103,7 +103,7 @@ public final class KubernetesGuard {
     }
 
     /**
-     * Throws if the keys may not be changed, or if the cluster cannot be sampled. Blocks.
+     * Throws if the cluster holds protected Kubernetes data, or if the search for such data fails. Blocks.
      *
      * @param keys the keys that will be written
      * @param directories the directories that will be deleted with their contents
@@ -166,7 +166,10 @@ public final class KubernetesGuard {
         return directories.stream().distinct().toList();
     }
 
-    /** Samples the keyspace if needed. If another thread is already sampling, waits for it to finish. */
+    /**
+     * Searches a sample of the keyspace for Kubernetes values, if a new sample is needed. If another thread is already
+     * sampling, waits for it to finish.
+     */
     private void sampleKeyspace() throws EtcdException, InterruptedException {
         sampling.lockInterruptibly();
         boolean isDone = false;

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Arguments {
 
     /**
-     * The largest request that members accept. The limit also keeps a mistakenly piped file from exhausting the memory.
+     * The maximum size of a value on standard input, equal to the largest request that members accept. The limit also
+     * keeps a mistakenly piped file from exhausting the memory.
      */
     private static final int MAX_VALUE_BYTES = 10 << 20;
 

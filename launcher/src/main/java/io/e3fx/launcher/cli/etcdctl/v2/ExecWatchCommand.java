@@ -36,7 +36,10 @@ final class ExecWatchCommand implements Callable<Integer> {
 
     static final String NAME = "exec-watch";
 
-    /** The maximum number of concurrent programs. Further events wait in the member's history of 1,000 events. */
+    /**
+     * The maximum number of programs that run at once. At this limit, the command stops reading events until a program
+     * exits. It can then catch up, because the member retains the last 1,000 events.
+     */
     static final int MAX_RUNNING = 64;
 
     private final CtlCommand ctl;

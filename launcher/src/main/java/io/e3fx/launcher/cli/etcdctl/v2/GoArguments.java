@@ -97,8 +97,8 @@ final class GoArguments {
     }
 
     /**
-     * Moves known options to the front, each with the following argument unless that is also a known option. This is
-     * how etcdctl handles options after positional arguments.
+     * Moves known options to the front. An option without {@code =} takes the next argument along as its value, unless
+     * that argument is also a known option. This is how etcdctl handles options after positional arguments.
      */
     private List<String> optionsFirst(List<String> arguments) {
         List<String> options = new ArrayList<>();

@@ -64,7 +64,11 @@ public final class CtlV3 {
     private final CommandLine line;
     private Optional<Function<V3Arguments, V3Connection>> connection = Optional.empty();
 
-    /** Builds the parser. To start faster, it adds options only to commands whose name matches {@code isCalled}. */
+    /**
+     * Builds the parser. To start faster, it adds options only to the commands that may be run.
+     *
+     * @param isCalled tests whether the command with a given name may be run
+     */
     private CtlV3(String commandName, Console console, Map<String, String> environment, Predicate<String> isCalled) {
         this.commandName = commandName;
         this.console = console;

@@ -23,7 +23,6 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
     /** The smallest possible key. As a range end, it means no upper bound. */
     static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
-    /** Returns the positional arguments. */
     List<String> positionals() {
         return parsed.matchedPositionalValue(0, List.of());
     }

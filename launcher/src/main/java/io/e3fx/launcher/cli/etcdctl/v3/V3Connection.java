@@ -7,7 +7,7 @@ import io.e3fx.client.v3.rpc.V3Stream;
 import java.util.List;
 import java.util.Optional;
 
-/** The connection of an {@link EmbeddedCommand}, which replaces the command's own connection flags. */
+/** The connection that an {@link EmbeddedCommand} uses instead of its connection flags. */
 public interface V3Connection {
 
     /** Returns one endpoint per member if {@code isCluster} is set, and otherwise the configured endpoints. */

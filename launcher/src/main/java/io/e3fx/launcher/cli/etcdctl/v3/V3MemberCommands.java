@@ -188,8 +188,8 @@ final class V3MemberCommands {
     }
 
     /**
-     * Returns the URLs that are not Unix sockets. If there are none, returns all URLs, so that the member is reported
-     * as unhealthy instead of being skipped.
+     * Returns the advertised URLs without Unix sockets, which are not supported. If the member has only Unix sockets,
+     * returns them anyway, so that the member is reported as unhealthy instead of being skipped.
      */
     static List<String> clientUrls(List<String> advertised) {
         List<String> supported =

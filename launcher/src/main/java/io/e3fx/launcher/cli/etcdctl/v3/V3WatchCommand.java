@@ -65,7 +65,10 @@ final class V3WatchCommand {
         }
     }
 
-    /** Joins the fragments of a large response; absent when the stream has ended or is lost. */
+    /**
+     * Returns the next response, joining its fragments if it has any. Returns empty if the stream has ended or the
+     * connection is lost.
+     */
     private static Optional<WatchResponse> next(V3Stream<WatchResponse> stream)
             throws EtcdException, InterruptedException {
         WatchResponse.Builder whole = WatchResponse.newBuilder();

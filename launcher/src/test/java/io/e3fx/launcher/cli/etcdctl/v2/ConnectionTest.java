@@ -102,7 +102,7 @@ class ConnectionTest {
         CountDownLatch never = new CountDownLatch(1);
         keys.set((_, _) -> await(never));
 
-        // Without --no-sync, member discovery could time out first.
+        // Skip member discovery with --no-sync, because it could time out before the get is sent.
         assertThat(ctl("", "--no-sync", "--timeout", "50ms", "get", "/k"))
                 .isEqualTo(new CtlRun(4, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: client: endpoint %1$s exceeded header timeout

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Serves only gRPC: records each request, and responds from a script, whatever the method. */
+/**
+ * A fake member that serves only gRPC. It records each request and sends the next queued response, regardless of the
+ * method.
+ */
 public final class FakeGrpcMember implements AutoCloseable {
 
     /**

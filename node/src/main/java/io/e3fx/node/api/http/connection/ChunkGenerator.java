@@ -59,7 +59,10 @@ public final class ChunkGenerator extends HttpGenerator {
         return Result.FLUSH;
     }
 
-    /** Returns the framing to write before content of this length, or the chunk terminator if the length is 0. */
+    /**
+     * Returns the chunk framing to write before content of this length. For length 0, returns the CRLF that ends the
+     * current chunk.
+     */
     private String framing(int length) {
         if (length == 0) {
             isCrlfDue = false;

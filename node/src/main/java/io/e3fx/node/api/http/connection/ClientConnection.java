@@ -44,7 +44,7 @@ public final class ClientConnection extends HttpConnection {
         if (wrapped.getFragment() != null) {
             return query + "#" + wrapped.getFragment();
         }
-        return query.isEmpty() ? "/" : query; // Empty for CONNECT, whose target is not wrapped.
+        return query.isEmpty() ? "/" : query; // The query is empty for a CONNECT request.
     }
 
     /** The generator that writes the response; empty over HTTP/2. */
@@ -80,7 +80,6 @@ public final class ClientConnection extends HttpConnection {
         return super.newHttpStream(method, wrapped, version);
     }
 
-    /** Creates client connections. Thread-safe. */
     public static final class Factory extends HttpConnectionFactory {
         public Factory(HttpConfiguration configuration) {
             super(configuration);

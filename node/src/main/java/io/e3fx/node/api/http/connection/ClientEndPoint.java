@@ -87,9 +87,9 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     }
 
     /**
-     * Reads from the socket. On HTTP/2, returns 0 without a system call if the previous read did not fill its buffer.
-     * This saves the final, empty read of Jetty's read loop. No bytes are missed, because the selector reports any that
-     * arrive later.
+     * Reads from the socket. On HTTP/2, if the previous read did not fill its buffer, the socket is assumed to be
+     * drained and this method returns 0 without a system call. That saves the empty read with which Jetty ends each
+     * read loop. No bytes are missed, because the selector reports any that arrive later.
      */
     private int read(ByteBuffer buffer) throws IOException {
         if (isDrained) {

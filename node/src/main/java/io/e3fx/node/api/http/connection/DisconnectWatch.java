@@ -115,8 +115,8 @@ final class DisconnectWatch {
                     return;
                 }
                 if (readAhead()) {
-                    // Ask for more input while holding the lock, so that end() cannot run first. After end(), this
-                    // callback would displace Jetty's own read callback and close the connection.
+                    // Register this callback again while holding the lock, so that end() cannot run first. Registering
+                    // it after end() would displace Jetty's own read callback and close the connection.
                     endPoint.tryFillInterested(this);
                     return;
                 }

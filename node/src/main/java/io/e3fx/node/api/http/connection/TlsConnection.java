@@ -59,10 +59,15 @@ public final class TlsConnection extends SslConnection {
 
     /** Creates TLS connections. Thread-safe. */
     public static final class Factory extends SslConnectionFactory {
-        /** {@code next} is the protocol that runs over TLS. */
+        /**
+         * Creates the factory.
+         *
+         * @param next the protocol that runs over TLS
+         */
         public Factory(ServerTls tls, String next) {
             super(new Engines(tls), next);
-            // Disable Jetty's check of the host name against the certificate: over TLS, any host name is accepted.
+            // Disable Jetty's check that the request's host name matches the certificate, because this server accepts
+            // any host name over TLS.
             setEnsureSecureRequestCustomizer(false);
             addBean(new Failures());
         }

@@ -79,7 +79,8 @@ public final class Gateway implements Api {
             return;
         }
         Optional<Duration> timeout = given.filter(time -> !time.isZero());
-        // Over HTTP/1.1, no response is sent before the request body ends, so read all requests first.
+        // Read the whole body before starting the call, even if it is a stream of requests. Over HTTP/1.1, no response
+        // is sent until the body ends.
         exchange.readBody(
                 limits.json(),
                 new RequestBody.Handlers(

@@ -20,7 +20,7 @@ final class JsonMessages<Q extends Message> {
         this.empty = empty;
     }
 
-    @SuppressWarnings("unchecked") // The builder comes from a message of the same type.
+    @SuppressWarnings("unchecked") // The cast to Q is safe: the builder comes from a Q.
     CallWire.Inbound<Q> next() {
         while (position < text.length && " \t\r\n".indexOf(text[position]) >= 0) {
             position++;

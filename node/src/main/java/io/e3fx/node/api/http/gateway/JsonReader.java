@@ -202,7 +202,7 @@ final class JsonReader {
         try {
             BigDecimal exact = new BigDecimal(number);
             if (exact.signum() != 0 && Math.abs(exact.precision() - (long) exact.scale()) > 20) {
-                return Optional.empty(); // a large exponent could expand to millions of digits
+                return Optional.empty(); // Reject a large exponent before it expands to millions of digits.
             }
             BigInteger whole = exact.toBigIntegerExact();
             boolean fits = isUnsigned ? whole.signum() >= 0 && whole.bitLength() <= bits : whole.bitLength() < bits;

@@ -31,7 +31,7 @@ public sealed interface LazyBytes {
         return new Sequence(parts.iterator());
     }
 
-    /** Reads all bytes and returns their number. */
+    /** Consumes all bytes and returns the byte count. */
     default long count() {
         Reader reader = new Reader(this, MAX_STEP_BYTES);
         long bytes = 0;

@@ -91,7 +91,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
 
     /** Starts the call, which fails with DEADLINE_EXCEEDED after {@code timeout}. */
     public void start(Optional<Duration> timeout) {
-        // A call may wait indefinitely for its next message, but a stalled transfer times out.
+        // Ignore Jetty's idle timeout while the call waits for its next message. The timeout applies only to a stalled
+        // transfer.
         request.addIdleTimeoutListener(_ -> !isWaiting);
         request.addFailureListener(this::abort);
         openCalls.add(this);
@@ -133,7 +134,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     @Override
     public void wakeUp() {
         if (Thread.currentThread().equals(processingThread)) {
-            iterate(); // Called from process(), so this only requests another iteration.
+            iterate(); // process() is running on this thread, so this only schedules its next iteration.
             return;
         }
         try {
@@ -233,8 +234,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     }
 
     /**
-     * Encodes and sends large responses piece by piece. Runs on the pool, because computing the size of a
-     * {@link LazyMessage} iterates over all its elements.
+     * Encodes and sends large responses piece by piece. Runs on the thread pool, because computing the size of a
+     * {@link LazyMessage} is slow: it iterates over all of the message's elements.
      */
     private void sendInPieces(BidiStream<Q, R> stream, List<R> messages, int pieceBytes) {
         try {

@@ -10,7 +10,8 @@ import java.util.Set;
 /**
  * The client listeners, and the origins and host names that may use them. Immutable.
  *
- * @param advertisedClientUrls the URLs advertised to clients; loopback listeners accept their host names
+ * @param advertisedClientUrls the URLs advertised to clients; loopback listeners accept requests for the host names in
+ *     these URLs
  */
 public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedClientUrls, Access access) {
 

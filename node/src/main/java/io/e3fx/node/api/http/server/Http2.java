@@ -70,7 +70,8 @@ final class Http2 {
     }
 
     /**
-     * Frame rate limits. Pings are exempt, because Go clients send one for each burst of data to estimate bandwidth.
+     * Limits how many HTTP/2 frames a client may send per second. Pings are exempt, because Go clients send one for
+     * each burst of data to estimate bandwidth.
      */
     private record Rates(RpcLimits limits) implements RateControl.Factory {
         @Override

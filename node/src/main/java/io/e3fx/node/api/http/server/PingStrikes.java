@@ -27,7 +27,7 @@ final class PingStrikes {
         this.minTime = minTime;
     }
 
-    /** Records that headers or data were sent to the client. */
+    /** Records that headers or data were sent to the client, which exempts its next ping from the rate limit. */
     void responded() {
         isExempt = true;
     }

@@ -64,8 +64,9 @@ final class WebGuard {
      */
     Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
-        // Check the host in the request line only if there is a whitelist. Otherwise the Host header is enough, because
-        // browsers send the same host in both places (recorded case absolute-form).
+        // Check the host in the request line only if a host whitelist is configured (recorded case absolute-form). To
+        // protect against web pages, checking the Host header is enough, because browsers send the same host in both
+        // places.
         String target = hostWhitelist.contains("*") ? "" : authority;
         for (String named : List.of(target, host == null ? "" : host)) {
             if (!named.isEmpty() && !isServed(hostName(named), listener)) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The expectations match the credentials that a real etcd accepted and rejected. */
+/** Tests the parsing of Basic credentials. The expected results match what a real etcd accepted and rejected. */
 class BasicCredentialsTest {
     @Test
     void missingOrEmptyHeaderMeansNoCredentials() {

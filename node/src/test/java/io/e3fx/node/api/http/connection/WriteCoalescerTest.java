@@ -44,7 +44,7 @@ class WriteCoalescerTest {
     }
 
     @Test
-    void holdsNoMoreThanLimit() throws IOException {
+    void flushesHeldWritesWhenSizeLimitIsExceeded() throws IOException {
         writes.hold();
         assertThat(writes.flush(ByteBuffer.allocate(WriteCoalescer.MAX_BYTES))).isTrue();
         assertThat(received.size()).isZero();

@@ -209,7 +209,7 @@ class GatewayWireTest {
                 "{\"key\":    | unexpected EOF",
                 "{\"key\":5}  | proto: (line 1:8): invalid value for bytes field key: 5"
             })
-    void errorMessagesMatchGo(String body, String problem) throws Exception {
+    void jsonErrorMessagesMatchEtcd(String body, String problem) throws Exception {
         String text = problem.replace("\"", "\\\"");
         assertThat(post("echo/once", body).body()).contains("\"message\":\"" + text + "\"");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The accepted inputs and the error messages match etcd 3.5.30. */
+/** Tests that the reader accepts the same inputs, and gives the same error messages, as etcd 3.5.30. */
 class JsonReaderTest {
     @Test
     void acceptsAlternativeFormsOfNamesNumbersAndBytes() throws Exception {

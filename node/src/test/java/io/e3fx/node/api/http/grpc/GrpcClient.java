@@ -83,7 +83,7 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // The parser comes from a message of the same type.
+        @SuppressWarnings("unchecked") // The cast is safe: the parser belongs to a message of type T.
         public T parse(InputStream stream) {
             try {
                 return (T) empty.getParserForType().parseFrom(stream);

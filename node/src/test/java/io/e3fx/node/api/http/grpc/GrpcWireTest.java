@@ -140,7 +140,7 @@ class GrpcWireTest {
         assertRejected(tooLong, Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (100001 vs. 100000)");
     }
 
-    /** The client is still sending when the server rejects the request. */
+    /** The request is so large that the client is still sending when the server rejects it. */
     @Test
     void returnsErrorStatusForRequestFarAboveLimit() {
         RangeRequest huge = RangeRequest.newBuilder().setKey(bytes(20_000_000)).build();
@@ -150,7 +150,10 @@ class GrpcWireTest {
         }
     }
 
-    /** If its stream is reset while it is sending, a client reports a cancellation instead of the error status. */
+    /**
+     * The server must not reset the stream while the client is still sending. The client would then report a
+     * cancellation instead of the error status.
+     */
     @Test
     void streamOfAnOversizedRequestIsNotReset() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
@@ -373,7 +376,8 @@ class GrpcWireTest {
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
                 call.cancel(); // Each cancellation sends a reset frame, which counts toward the rate limit.
             }
-            // Accept any error status. It depends on whether the client reads GOAWAY before the connection is reset.
+            // Accept any error status, because the exact status depends on whether the client reads GOAWAY before the
+            // connection is reset.
             assertThat(kept.end().isOk())
                     .as("the stream that was not cancelled")
                     .isFalse();

@@ -64,11 +64,13 @@ public final class CtlCommand implements Callable<Integer> {
 
     /** Determines how a subcommand connects and how it reports failures. */
     private enum Mode {
-        /** For key commands, which print detailed errors and have a separate exit status for failed requests. */
+        /**
+         * The mode of key commands, which print detailed errors and have a separate exit status for failed requests.
+         */
         KEYS,
         /** The same as {@link #KEYS}, but uses only the given endpoints and does not discover the other members. */
         GIVEN,
-        /** For member, user and role commands, which print brief errors. */
+        /** The mode of member, user and role commands, which print brief errors. */
         CLUSTER
     }
 

@@ -3,9 +3,11 @@ package io.e3fx.app;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -119,9 +121,9 @@ class ModelArchitectureTest {
             .that()
             .resideOutsideOfPackages("..v2..", "..client.tree")
             .should()
-            .callMethod(DirectoryTree.class, "stored", Subtree.class)
+            .callMethodWhere(method(DirectoryTree.class, "storedDirectories"))
             .orShould()
-            .callMethod(DirectoryTree.class, "listing");
+            .callMethodWhere(method(DirectoryTree.class, "listing"));
 
     /**
      * Only tree code may deal with "own keys", which are keys that have the same name as a directory. The formats
@@ -134,9 +136,9 @@ class ModelArchitectureTest {
             .and()
             .resideOutsideOfPackages("..v2..", "..tree..", "..keyspace.formats")
             .should()
-            .callMethod(TreePath.class, "isOwn")
+            .callMethodWhere(method(TreePath.class, "isOwnKey"))
             .orShould()
-            .callMethod(TreePath.class, "own");
+            .callMethodWhere(method(TreePath.class, "asOwnKey"));
 
     @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()
@@ -204,5 +206,14 @@ class ModelArchitectureTest {
     /** Matches by simple name, because most of these classes are package-private. Includes nested classes. */
     private static DescribedPredicate<JavaClass> named(String names) {
         return DescribedPredicate.describe(names, type -> type.getName().matches(".*\\.(" + names + ")(\\$.*)?"));
+    }
+
+    /** Matches the calls of a method. Fails if the method does not exist, so that a rename cannot disable a rule. */
+    private static DescribedPredicate<JavaMethodCall> method(Class<?> owner, String name) {
+        assertThat(owner).hasDeclaredMethods(name);
+        return DescribedPredicate.describe(
+                owner.getSimpleName() + "." + name,
+                call -> call.getTargetOwner().isEquivalentTo(owner)
+                        && call.getName().equals(name));
     }
 }

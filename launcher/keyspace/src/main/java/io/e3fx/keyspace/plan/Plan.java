@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param sources what a transfer has read, for its preview; empty for other plans
  * @param targets what to write; a move deletes each source together with its put
  * @param deletes the guarded deletes of keys and prefixes that follow the puts
- * @param deleteCount absent until the plan is {@linkplain #counted counted}
+ * @param deleteCount the number of keys that the deletes remove; absent until they have been counted
  * @param readAt when the sources were read, for computing remaining TTLs
  * @param liveLeases the leases of a snapshot's keys that exist at the target
  */

@@ -136,7 +136,8 @@ final class KvService {
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (!KvMessages.isComplete(message)) {
-            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // As etcd does (recorded case txn-empty-op).
+            // etcd reports an empty operation as "key not found" (recorded case txn-empty-op).
+            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND));
             return;
         }
         V3Request.Txn request = KvMessages.txn(message);

@@ -88,7 +88,7 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Moves the newest snapshot back from {@code aside} after a crash during a snapshot installation. Ratis first moves
+     * Moves the newest snapshot back into place after a crash during a snapshot installation. Ratis first moves
      * the local snapshots aside and then moves the leader's snapshot into place, so a crash in between leaves no
      * snapshot in place.
      */

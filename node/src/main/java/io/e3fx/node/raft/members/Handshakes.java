@@ -68,7 +68,7 @@ final class Handshakes {
         contacts.keySet().retainAll(others);
         others.forEach(other -> {
             Contact contact = contacts.computeIfAbsent(other, id -> new Contact());
-            if (contact.isDue(nanoTime.getAsLong(), interval(contact))) {
+            if (contact.startIfDue(nanoTime.getAsLong(), interval(contact))) {
                 call(other, contact);
             }
         });
@@ -200,7 +200,7 @@ final class Handshakes {
          * If a handshake is due, marks it as in flight and returns true. The caller must then send the handshake and
          * pass its outcome to {@link #onResponse}.
          */
-        synchronized boolean isDue(long now, Duration interval) {
+        synchronized boolean startIfDue(long now, Duration interval) {
             if (isCalling || (!isDue && now - calledNanos < interval.toNanos())) {
                 return false;
             }

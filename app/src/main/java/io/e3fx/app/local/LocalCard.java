@@ -222,7 +222,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
             boolean runs = model.phaseProperty().get() == LocalViewModel.Phase.RUNNING;
             banner.display(
                     runs ? Banner.Tone.WARNING : Banner.Tone.DANGER,
-                    texts.get(runs ? "local.trouble" : "local.failed"),
+                    texts.get(runs ? "local.degraded" : "local.failed"),
                     failure.message());
             return;
         }

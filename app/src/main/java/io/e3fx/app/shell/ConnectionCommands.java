@@ -165,7 +165,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
             });
         } catch (InvalidFileException invalid) {
             String problem = text("file.fault." + invalid.fault(), invalid.arguments());
-            return () -> host.warn(text("connections.notTaken", file, problem));
+            return () -> host.warn(text("connections.notImported", file, problem));
         }
     }
 

@@ -25,11 +25,11 @@ public record ConflictText(String name, TreePath subject) {
             return Optional.empty();
         }
         if (guard.equals(Guard.ABSENT)) {
-            return Optional.of(new ConflictText("problem.105", keys.locate(key)));
+            return Optional.of(new ConflictText("problem.exists", keys.locate(key)));
         }
         return current.isPresent()
                 ? Optional.empty()
-                : Optional.of(new ConflictText("problem.100", firstMissing(keys, keys.locate(key))));
+                : Optional.of(new ConflictText("problem.notFound", firstMissing(keys, keys.locate(key))));
     }
 
     /** Returns the first missing component of the path, which is what a v2 "key not found" error reports. */

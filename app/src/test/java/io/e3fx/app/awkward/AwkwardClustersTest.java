@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.testkit.AwkwardCluster;
 import java.io.IOException;

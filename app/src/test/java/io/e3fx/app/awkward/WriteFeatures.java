@@ -29,16 +29,15 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
-import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.testkit.TestCluster;
@@ -245,13 +244,7 @@ final class WriteFeatures {
                 cell.fixture().keepsQuorum(),
                 task(
                         KeyTally.of(KeyTally.Effect.UPDATE, paths.size()),
-                        access -> new TtlRun(
-                                access,
-                                SelectedRow.all(access, paths),
-                                change,
-                                TtlRun.Notice.NOTIFY,
-                                LIMITS,
-                                cell.clock())),
+                        access -> new TtlRun(access, paths, change, TtlRun.Notice.NOTIFY, LIMITS, cell.clock())),
                 after -> selected.forEach(
                         (name, entry) -> after.keys().put(name, new Entry(entry.value(), FlatKeys.NEW_LEASE))));
     }

@@ -16,7 +16,6 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
-import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
@@ -26,6 +25,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -307,7 +307,7 @@ class PlanRunTest {
                 .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")), _ -> {});
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/b"), TreePath.SLASH));
+                .containsExactly(DirectoryWrites.ttlUnsupported(Key.of("/b"), TreePath.SLASH));
         assertThat(keys.value("/b/k")).contains("1");
     }
 

@@ -21,7 +21,6 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
@@ -29,10 +28,10 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
@@ -478,13 +477,7 @@ final class ModelRun {
                 "TTL " + key,
                 List.of(List.of(edit)),
                 true,
-                access -> new TtlRun(
-                        access,
-                        SelectedRow.all(access, List.of(TreePath.of(key).asOwnKey())),
-                        change,
-                        notice,
-                        LIMITS,
-                        CLOCK));
+                access -> new TtlRun(access, List.of(TreePath.of(key).asOwnKey()), change, notice, LIMITS, CLOCK));
     }
 
     /**

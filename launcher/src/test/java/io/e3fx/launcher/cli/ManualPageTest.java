@@ -13,7 +13,7 @@ import picocli.CommandLine;
 class ManualPageTest {
 
     @Test
-    void includesHelpOfEveryCommand() {
+    void hasSectionForEveryTopLevelCommand() {
         PrintStream nowhere = new PrintStream(new ByteArrayOutputStream());
         Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere);
         CommandLine line = Main.commandLine(console, Map.of("E3FX_HOME", "/nowhere"));

@@ -241,7 +241,7 @@ final class AccountsView extends BorderPane {
                 .flatMap(action -> now.disabledReason(action).stream())
                 .distinct()
                 .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NO_SELECTION)
-                .map(one -> ui.text("undoRejection." + one));
+                .map(one -> ui.text("obstacle." + one));
         note.setText(
                 ui.texts().join(Stream.concat(poll.failureProperty().get().map(page::describe).stream(), obstacles)));
     }

@@ -175,7 +175,7 @@ final class MembershipDialog extends RequestDialog {
     private Optional<String> explain(MembershipPlan plan) {
         return plan.obstacle()
                 .map(found -> ui.text(
-                        "undoRejection." + found,
+                        "obstacle." + found,
                         plan.after().healthy(),
                         plan.after().size()));
     }

@@ -17,7 +17,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRun.Notice;
+import io.e3fx.keyspace.tree.TtlRun.Notice;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;

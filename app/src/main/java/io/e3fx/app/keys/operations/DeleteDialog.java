@@ -177,7 +177,9 @@ final class DeleteDialog extends RequestDialog {
                         conflict.current().isPresent()
                                 ? context.texts().get("delete.conflict")
                                 : context.texts()
-                                        .get("problem.100", nodes.getFirst().path()));
+                                        .get(
+                                                "problem.notFound",
+                                                nodes.getFirst().path()));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(context.texts().get("problem.unknown"));

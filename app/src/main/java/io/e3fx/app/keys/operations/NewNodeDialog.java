@@ -153,7 +153,7 @@ public final class NewNodeDialog extends RequestDialog {
                 onCreated.accept(connection.path(event.node().key()));
             }
             case WriteOutcome.Conflict conflict ->
-                showError(context.texts().get("problem.105", connection.path(conflict.key())));
+                showError(context.texts().get("problem.exists", connection.path(conflict.key())));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));

@@ -25,7 +25,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -33,9 +32,9 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
-import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.io.File;
@@ -365,8 +364,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
         TreePath first = paths.getFirst();
         TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
-        Function<KeyAccess, Job> work =
-                keys -> new TtlRun(keys, SelectedRow.all(keys, paths), change, notice, LIMITS, context.clock());
+        Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
         page.safeguard()
                 .beforeDetaching(
                         paths, () -> run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));

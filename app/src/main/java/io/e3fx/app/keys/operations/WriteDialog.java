@@ -143,7 +143,7 @@ final class WriteDialog extends RequestDialog {
                                     close();
                                     previewDelete.accept(node);
                                 },
-                                () -> showError(page.text("problem.100", deleted))),
+                                () -> showError(page.text("problem.notFound", deleted))),
                         failure -> showError(page.describe(failure)));
     }
 

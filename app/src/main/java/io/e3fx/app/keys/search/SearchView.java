@@ -13,7 +13,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Arrays;

@@ -9,6 +9,8 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Markers;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 
@@ -19,12 +21,15 @@ final class ChangedDialog {
 
     static void show(Page page, WriteOutcome.Conflict conflict, Optional<Stored> wanted) {
         Texts texts = page.context().texts();
+        TreePath path = page.cluster().access().locate(conflict.key());
+        Optional<Stored> current =
+                conflict.current().map(stored -> Markers.node(path, stored).stored());
         ComparisonView comparison = new ComparisonView(page.context().background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(
-                texts.get("changes.conflict.sides", side(wanted, texts), side(conflict.current(), texts)),
+                texts.get("changes.conflict.sides", side(wanted, texts), side(current, texts)),
                 value(wanted),
-                value(conflict.current()));
+                value(current));
         Form form = page.form(Icon.WARNING, "changes.conflict");
         form.widen();
         form.onClosed(comparison::close);

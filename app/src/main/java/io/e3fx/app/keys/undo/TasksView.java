@@ -51,7 +51,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
                 selected().filter(Task::isRunning).ifPresent(task -> model.cancel(task.number()));
             }
         });
-        failures = ui.list("troubles", (cell, failure) -> {
+        failures = ui.list("failures", (cell, failure) -> {
             cell.setWrapText(true);
             cell.setPrefWidth(0);
             cell.setText(texts.key(failure.key()) + "\n" + texts.describeFailure(failure));

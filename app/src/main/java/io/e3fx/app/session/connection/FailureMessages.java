@@ -79,10 +79,10 @@ public final class FailureMessages implements Function<EtcdException, String> {
     private String explain(EtcdError error) {
         String cause = error.cause().orElse("");
         if (error.is(EtcdException.Reason.NOT_FOUND)) {
-            return texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.100.name" : "problem.100", cause);
+            return texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.notFound.name" : "problem.notFound", cause);
         }
         if (error.is(EtcdException.Reason.PERMISSION_DENIED) && NextStep.of(error) != NextStep.SIGN_IN_AGAIN) {
-            return texts.get(error.needsLogin() ? "problem.login" : "problem.110");
+            return texts.get(error.needsLogin() ? "problem.login" : "problem.permissionDenied");
         }
         return V2ErrorTexts.message(error).map(name -> texts.get(name, cause)).orElseGet(() -> rejected(error));
     }

@@ -15,10 +15,10 @@ public final class V2ErrorTexts {
     public static Optional<String> message(EtcdError error) {
         int code = ErrorCode.of(error);
         return switch (code) {
+            case ErrorCode.KEY_EXISTS -> Optional.of("problem.exists");
             case ErrorCode.COMPARE_FAILED,
                     ErrorCode.NOT_A_FILE,
                     ErrorCode.NOT_A_DIRECTORY,
-                    ErrorCode.KEY_EXISTS,
                     ErrorCode.ROOT_READ_ONLY,
                     ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of("problem." + code);
             default -> Optional.empty();

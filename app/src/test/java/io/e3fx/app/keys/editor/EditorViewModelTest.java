@@ -300,7 +300,7 @@ class EditorViewModelTest {
         keys.deleteTree("/d");
         editor.save();
         assertThat(editing().note())
-                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.100", TreePath.of("/d"))));
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.notFound", TreePath.of("/d"))));
     }
 
     @Test
@@ -311,7 +311,7 @@ class EditorViewModelTest {
         keys.put("/k", "theirs");
         editor.recreate();
         assertThat(editing().note())
-                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", TreePath.of("/k"))));
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.exists", TreePath.of("/k"))));
     }
 
     private void draft(String key) {

@@ -17,7 +17,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
-import io.e3fx.keyspace.plan.TtlRun.Notice;
+import io.e3fx.keyspace.tree.TtlRun.Notice;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ class TtlViewModelTest {
         assertThat(model.stateProperty().get())
                 .isEqualTo(new State.Failed(
                         new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
-                        Optional.of(new ConflictText("problem.100", TreePath.of("/k")))
+                        Optional.of(new ConflictText("problem.notFound", TreePath.of("/k")))
                                 .filter(_ -> api == ApiVersion.V2)));
     }
 

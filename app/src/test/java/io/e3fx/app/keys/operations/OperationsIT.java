@@ -33,15 +33,14 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.tree.SelectedRow;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.JournalEntry;
 import java.nio.file.Path;
@@ -354,8 +353,7 @@ abstract class OperationsIT {
 
     private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
         List<TreePath> paths = List.of(TreePath.of("/a/k"), TreePath.of("/a/l"));
-        assertThat(new TtlRun(keys, SelectedRow.all(keys, paths), change, notice, LIMITS, clock)
-                        .run(new Watcher(_ -> false)))
+        assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
                 .isEqualTo(new TaskReport(
                         2, 2, KeyTally.of(KeyTally.Effect.UPDATE, 2), List.of(), TaskReport.End.COMPLETE));
     }

@@ -13,7 +13,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.tree.TtlRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

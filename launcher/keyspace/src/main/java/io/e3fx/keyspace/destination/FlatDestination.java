@@ -1,16 +1,13 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Write;
-import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +22,6 @@ public record FlatDestination(KeyValues keys, Revisions revisions) implements De
 
     /** Limits the total size of the values that a plan overwrites, because the plan keeps them in memory. */
     private static final long MAX_EXISTING_BYTES = 256L << 20;
-
-    private static final int BAD_REQUEST = 400;
 
     /** Reads only the target keys, so the cost does not depend on how many other keys share their prefixes. */
     @Override
@@ -61,12 +56,5 @@ public record FlatDestination(KeyValues keys, Revisions revisions) implements De
     @Override
     public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
         return Math.toIntExact(revisions.count(delete));
-    }
-
-    public static TaskFailure ttlUnsupported(Key directory, char separator) {
-        String message =
-                "the v3 API supports a TTL only on keys, not on the directory " + directory.toString(separator);
-        return TaskFailure.rejected(
-                directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
     }
 }

@@ -229,11 +229,17 @@ public final class PlanRun implements Job {
     private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
         Key key = prefix.key();
         try {
-            List<KeyEntry> current = read(prefix, task);
-            if (current.isEmpty()) {
-                task.fail(TaskFailure.gone(key));
+            BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
+            Scan.Coverage coverage = keys.scan(Scan.inSmallPages(prefix.prefix()), found);
+            boolean isWholeKeyspace = prefix.prefix().isEmpty();
+            for (KeyEntry entry : keys.readAll(isWholeKeyspace ? List.of() : List.of(key))) {
+                found.entry(entry);
             }
-            return current;
+            if (found.entries().isEmpty()) {
+                boolean isGone = !isWholeKeyspace && coverage.unreadable().isEmpty();
+                task.fail(isGone ? TaskFailure.gone(key) : new TaskFailure.PrefixChanged(key));
+            }
+            return found.entries();
         } catch (TooLargeException _) {
             task.fail(new TaskFailure.PrefixChanged(key));
         } catch (EtcdException failure) {
@@ -244,18 +250,6 @@ public final class PlanRun implements Job {
             interrupted(task);
         }
         return List.of();
-    }
-
-    private List<KeyEntry> read(Write.DeletePrefix delete, MutationTask task)
-            throws EtcdException, InterruptedException {
-        BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
-        keys.scan(Scan.inSmallPages(delete.prefix()), found);
-        if (!delete.prefix().isEmpty()) {
-            for (KeyEntry entry : keys.readAll(List.of(delete.key()))) {
-                found.entry(entry);
-            }
-        }
-        return found.entries();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
@@ -23,6 +24,8 @@ import java.util.Optional;
  * node is a key rather than a directory.
  */
 public final class DirectoryWrites {
+    private static final int BAD_REQUEST = 400;
+
     private DirectoryWrites() {}
 
     public static Optional<Write> create(Stored node, Ttl ttl) {
@@ -60,6 +63,23 @@ public final class DirectoryWrites {
     public static boolean isOccupied(WriteOutcome outcome) {
         int code = errorCode(outcome);
         return code == ErrorCode.KEY_EXISTS || code == ErrorCode.NOT_A_FILE;
+    }
+
+    /**
+     * Returns the failure for a TTL change of a v3 directory, which is only a prefix. The write would instead change
+     * the key of the same name. Returns empty for a key and for a v2 directory.
+     */
+    public static Optional<TaskFailure> ttlRejection(KeyAccess keys, KeyNode node) {
+        return node instanceof DirectoryNode && keys.revisions().isPresent()
+                ? Optional.of(ttlUnsupported(node.path().key(), node.path().separator()))
+                : Optional.empty();
+    }
+
+    public static TaskFailure ttlUnsupported(Key directory, char separator) {
+        String message =
+                "the v3 API supports a TTL only on keys, not on the directory " + directory.toString(separator);
+        return TaskFailure.rejected(
+                directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
     }
 
     /** Reads the key or the v2 directory that has this name. Blocks. */

@@ -12,7 +12,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.Destination.Puts;
 import io.e3fx.keyspace.destination.Destination.Step;
-import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
@@ -84,7 +83,7 @@ public record V2Targets(
         directories.stream()
                 .filter(item -> item.source().expires())
                 .map(item -> puts.ttl().apply(item.source()).isPresent()
-                        ? FlatDestination.ttlUnsupported(
+                        ? DirectoryWrites.ttlUnsupported(
                                 item.target(), sources.getFirst().target().separator())
                         : new TaskFailure.Expired(item.source().key()))
                 .forEach(skip);

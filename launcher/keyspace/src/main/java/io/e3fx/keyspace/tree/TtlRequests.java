@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.LostBytes;

@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,13 +12,13 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
-import io.e3fx.keyspace.destination.FlatDestination;
-import io.e3fx.keyspace.plan.TtlRun.Change;
-import io.e3fx.keyspace.plan.TtlRun.Notice;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.tree.SelectedRow;
+import io.e3fx.keyspace.tree.TtlRun.Change;
+import io.e3fx.keyspace.tree.TtlRun.Notice;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -119,15 +119,14 @@ class TtlRunTest {
         keys.put("/d/k", "1");
 
         assertThat(run(new Change.To(HOUR), notice, "/d").failures())
-                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/d"), TreePath.SLASH));
+                .containsExactly(DirectoryWrites.ttlUnsupported(Key.of("/d"), TreePath.SLASH));
     }
 
     private TaskReport run(Change change, Notice notice, String... paths) {
         return kit.clock()
                 .call(() -> new TtlRun(
                                 keys,
-                                SelectedRow.all(
-                                        keys, Stream.of(paths).map(TreePath::of).toList()),
+                                Stream.of(paths).map(TreePath::of).toList(),
                                 change,
                                 notice,
                                 OperationLimits.defaults(),

@@ -1,18 +1,21 @@
-package io.e3fx.keyspace.plan;
+package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,27 +50,16 @@ public final class TtlRun implements Job {
         QUIET
     }
 
-    /** A key whose TTL is to change. */
-    public interface Target {
-        Key key();
-
-        /** Returns the separator that determines how messages quote the key. */
-        char separator();
-
-        /** Reads the current state; empty if the key no longer exists. Blocks. */
-        Optional<Stored> read() throws EtcdException, InterruptedException;
-    }
-
-    private final KeyValues keys;
-    private final List<Target> targets;
+    private final KeyAccess keys;
+    private final List<TreePath> targets;
     private final Change change;
     private final Notice notice;
     private final OperationLimits limits;
     private final Scheduler clock;
 
     public TtlRun(
-            KeyValues keys,
-            List<Target> targets,
+            KeyAccess keys,
+            List<TreePath> targets,
             Change change,
             Notice notice,
             OperationLimits limits,
@@ -83,13 +75,13 @@ public final class TtlRun implements Job {
     @Override
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        Map<Target, Stored> found = new ConcurrentHashMap<>();
+        Map<TreePath, Stored> found = new ConcurrentHashMap<>();
         InFlight.each(clock, targets, limits.requestsInFlight(), task::shouldStop, target -> {
             try {
-                target.read()
+                keys.findInTree(target)
                         .ifPresentOrElse(
-                                node -> blocker(node, target.separator())
-                                        .ifPresentOrElse(task::skip, () -> found.put(target, node)),
+                                node -> blocker(node)
+                                        .ifPresentOrElse(task::skip, () -> found.put(target, node.stored())),
                                 () -> task.skip(TaskFailure.gone(target.key())));
             } catch (EtcdException failure) {
                 task.skip(TaskFailure.rejected(target.key(), failure));
@@ -114,19 +106,18 @@ public final class TtlRun implements Job {
                 wasCancelled ? TaskReport.End.CANCELLED : report.end());
     }
 
-    private Optional<TaskFailure> blocker(Stored node, char separator) {
+    private Optional<TaskFailure> blocker(KeyNode node) {
+        Key key = node.path().key();
         if (change instanceof Change.Extend && node.expiration().isEmpty()) {
-            return Optional.of(
-                    node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
+            return Optional.of(node.expires() ? new TaskFailure.UnknownTtl(key) : new TaskFailure.Permanent(key));
         }
-        // Reject a v3 directory, which is only a prefix and cannot have a lease. Writing its TTL would instead change
-        // the key of the same name.
-        if (keys.revisions().isPresent() && TtlRequests.remove(node) instanceof Write.Extension) {
-            return Optional.of(FlatDestination.ttlUnsupported(node.key(), separator));
+        Optional<TaskFailure> rejection = DirectoryWrites.ttlRejection(keys, node);
+        if (rejection.isPresent()) {
+            return rejection;
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Remove);
         return !isQuiet && TtlRequests.sendsLostBytes(node)
-                ? Optional.of(new TaskFailure.LostBytes(node.key()))
+                ? Optional.of(new TaskFailure.LostBytes(key))
                 : Optional.empty();
     }
 

@@ -9,11 +9,14 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,5 +62,25 @@ class PathsAndRangesTest {
 
         assertThatThrownBy(() -> keys.count(List.of(new KeyRange(Bytes.of("/d/"), Bytes.of("/e")))))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void getFindsNoEntryForADirectory(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/d/a", "1");
+
+        assertThat(keys.get(Key.of("/d"))).isEmpty();
+        assertThat(keys.get(Key.of("/d/a")).flatMap(KeyEntry::value)).contains(Bytes.of("1"));
+    }
+
+    @Test
+    void conflictReportsDirectoryPlaceholderAsAnOrdinaryEntry() throws Exception {
+        Key key = Key.of("/d");
+        keys.put("/d", KeyEntry.MARKER);
+
+        assertThat(keys.create(key, Bytes.of("1"), Ttl.NONE))
+                .isEqualTo(
+                        new WriteOutcome.Conflict(key, Optional.of(keys.get(key).orElseThrow())));
     }
 }
